@@ -41,8 +41,12 @@ public class FileCheck {
     private static final String NUL = "\0";
     private static final String HTML = "<html";
     private static final String SCRIPT = "<script";
-    private static final List<String> MARKERS =
-            Stream.of(ACTS.stream(), Stream.of(EMBEDDED, TEST_VIRUS, NUL), Stream.of(FileType.values()).flatMap(it -> it.marker().stream())).flatMap(it -> it).toList();
+    private static final List<String> MARKERS = Stream.of(
+                    ACTS.stream(),
+                    Stream.of(EMBEDDED, TEST_VIRUS, NUL),
+                    Stream.of(FileType.values()).flatMap(it -> it.marker().stream()))
+            .flatMap(it -> it)
+            .toList();
 
     private static final Set<String> OLD_OFFICE = Set.of("doc", "xls", "ppt");
     private static final Set<String> WITH_MACROS = Set.of("docm", "xlsm", "pptm", "xlsb");
@@ -60,7 +64,12 @@ public class FileCheck {
             }
             String name = FileNames.safe(fileName);
             FileType type = check(name, content);
-            return new CheckedFile(FileNames.safe(type.withExtension(name)), type.mediaType, size, HexFormat.of().formatHex(digest.digest()), content);
+            return new CheckedFile(
+                    FileNames.safe(type.withExtension(name)),
+                    type.mediaType,
+                    size,
+                    HexFormat.of().formatHex(digest.digest()),
+                    content);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

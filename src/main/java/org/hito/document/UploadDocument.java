@@ -26,7 +26,6 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class UploadDocument {
 
-
     private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final ObjectProvider<UploadRight> rights;

@@ -48,11 +48,14 @@ class ImportBench {
 
     private final Table table = new Table(Path.of("target", "bench-import.md"));
 
-    @Autowired MockMvc mvc;
+    @Autowired
+    MockMvc mvc;
 
-    @Autowired As as;
+    @Autowired
+    As as;
 
-    @Autowired CreationScene scene;
+    @Autowired
+    CreationScene scene;
 
     /** @param accepted the JSON path to the number of accepted rows */
     private record Endpoint(String path, RequestPostProcessor user, int status, String accepted) {}
@@ -66,13 +69,29 @@ class ImportBench {
         RequestPostProcessor director = as.person(stage.director());
         defineIndicator(stage.initiative(), director);
 
-        compare("organisations", new Endpoint("/api/actor-imports", director, 201, "$.good"),
+        compare(
+                "organisations",
+                new Endpoint("/api/actor-imports", director, 201, "$.good"),
                 new Sample("Actores", 1_000, "Nombre;Tipo;Empleados", i -> name(i) + ";Empresa;" + i));
-        compare("people", new Endpoint("/api/invitation-lists", as.person("admin"), 201, "$.ready.length()"),
+        compare(
+                "people",
+                new Endpoint("/api/invitation-lists", as.person("admin"), 201, "$.ready.length()"),
                 new Sample("Personas", 200, "Nombre;Correo", i -> name(i) + ";persona" + i + "@example.org"));
-        compare("measurements", new Endpoint("/api/initiatives/" + stage.initiative() + "/measurements/file", director, 200, "$.lines.length()"),
-                new Sample("Serie", 200, "Indicador;Fecha;Valor", i -> "Ventas;" + LocalDate.ofEpochDay(16_000L + i) + ";" + (1_000 + i) + ",5"));
-        compare("actors of an initiative", new Endpoint("/api/initiatives/brought-in/file", director, 200, "$.data.actors.length()"),
+        compare(
+                "measurements",
+                new Endpoint(
+                        "/api/initiatives/" + stage.initiative() + "/measurements/file",
+                        director,
+                        200,
+                        "$.lines.length()"),
+                new Sample(
+                        "Serie",
+                        200,
+                        "Indicador;Fecha;Valor",
+                        i -> "Ventas;" + LocalDate.ofEpochDay(16_000L + i) + ";" + (1_000 + i) + ",5"));
+        compare(
+                "actors of an initiative",
+                new Endpoint("/api/initiatives/brought-in/file", director, 200, "$.data.actors.length()"),
                 new Sample("Actores", 20, "Nombre;Tipo", i -> name(i) + ";Empresa"));
 
         assertThat(table.missed()).isEmpty();
@@ -84,11 +103,18 @@ class ImportBench {
         Runnable large = upload(endpoint, sample, FACTOR * rows);
         String title = "%d / %d %s: ".formatted(FACTOR * rows, rows, name);
         measure(title + "time", large, usual, System::nanoTime, Row::millis);
-        measure(title + "allocated memory", large, usual, THREADS::getCurrentThreadAllocatedBytes, bytes -> String.format(Locale.ROOT, "%.0f MB", bytes / 1e6));
+        measure(
+                title + "allocated memory",
+                large,
+                usual,
+                THREADS::getCurrentThreadAllocatedBytes,
+                bytes -> String.format(Locale.ROOT, "%.0f MB", bytes / 1e6));
     }
 
-    private void measure(String name, Runnable large, Runnable usual, LongSupplier meter, DoubleFunction<String> unit) throws Exception {
-        double[] medians = Turns.medians(2, 7, List.of(metered(large, meter), metered(usual, meter), metered(usual, meter)));
+    private void measure(String name, Runnable large, Runnable usual, LongSupplier meter, DoubleFunction<String> unit)
+            throws Exception {
+        double[] medians =
+                Turns.medians(2, 7, List.of(metered(large, meter), metered(usual, meter), metered(usual, meter)));
         table.add(Row.of(name, medians[0], medians[1], unit, LINEAR, medians[2] / medians[1]));
     }
 
@@ -103,7 +129,10 @@ class ImportBench {
     private Runnable upload(Endpoint endpoint, Sample sample, int rows) throws IOException {
         MockMultipartFile file = new MockMultipartFile("file", "sample.xlsx", null, workbook(sample, rows));
         return () -> {
-            String preview = Answer.of(mvc, endpoint.status(), multipart(endpoint.path()).file(file).with(endpoint.user()));
+            String preview = Answer.of(
+                    mvc,
+                    endpoint.status(),
+                    multipart(endpoint.path()).file(file).with(endpoint.user()));
             assertThat(JsonPath.<Integer>read(preview, endpoint.accepted())).isEqualTo(rows);
         };
     }
@@ -124,16 +153,25 @@ class ImportBench {
 
     /** Names that do not resemble each other. */
     private static String name(int row) {
-        return UUID.nameUUIDFromBytes(Integer.toString(row).getBytes(UTF_8)).toString().replace('-', ' ');
+        return UUID.nameUUIDFromBytes(Integer.toString(row).getBytes(UTF_8))
+                .toString()
+                .replace('-', ' ');
     }
 
     private void defineIndicator(UUID initiative, RequestPostProcessor director) {
-        String form = Answer.of(mvc, 200, get("/api/forms/define-indicator?initiative=" + initiative).with(director));
-        Answer.of(mvc, 201, post("/api/initiatives/" + initiative + "/indicators").with(director),
+        String form = Answer.of(
+                mvc,
+                200,
+                get("/api/forms/define-indicator?initiative=" + initiative).with(director));
+        Answer.of(
+                mvc,
+                201,
+                post("/api/initiatives/" + initiative + "/indicators").with(director),
                 """
                 {"data":{"subject":"CLUSTER","name":"Ventas","unit":"unidades","direction":"UP","area":"SALES",
                  "level":"FINAL","source":"Encuesta","responsible":"%s","frequency":"YEARLY","known":"NO",
                  "targets":[{"value":9000,"by":"2199-01-01"}]}}
-                """.formatted(JsonPath.<String>read(form, "$.data.responsible")));
+                """
+                        .formatted(JsonPath.<String>read(form, "$.data.responsible")));
     }
 }

@@ -367,7 +367,8 @@ class SoundPagesIT {
                 .getBytes(StandardCharsets.UTF_8);
         UUID director = UUID.fromString(id("SELECT id::text FROM person WHERE username = 'director'"));
         return currentActor.as(Actor.person(director), () -> {
-            ActorImport read = files.read(new UploadedFile("Empresas renovadas.csv", file), org.hito.spreadsheet.mapping.Answers.NONE, null);
+            ActorImport read = files.read(
+                    new UploadedFile("Empresas renovadas.csv", file), org.hito.spreadsheet.mapping.Answers.NONE, null);
             return List.of(Upload.columnsPath(read.file()), "/actors/imports/" + read.id());
         });
     }

@@ -42,7 +42,8 @@ class FileCheckTest {
     }
 
     private String acceptedName(String sample, String name) {
-        return check.accept(name, new ClassPathResource("spreadsheets/" + sample)).name();
+        return check.accept(name, new ClassPathResource("spreadsheets/" + sample))
+                .name();
     }
 
     @Test

@@ -26,13 +26,23 @@ import tools.jackson.databind.json.JsonMapper;
 @WholeDemonstration
 class ExportRoundTripTest {
 
-    @Autowired MockMvc mvc;
-    @Autowired As as;
-    @Autowired JdbcClient jdbc;
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    JdbcClient jdbc;
 
     @ParameterizedTest
-    @ValueSource(strings = {"/actors.csv?", "/actors.csv?excel=true", "/actors.xlsx?",
-         "/initiatives/{id}/enrolments?export=xlsx"})
+    @ValueSource(
+            strings = {
+                "/actors.csv?",
+                "/actors.csv?excel=true",
+                "/actors.xlsx?",
+                "/initiatives/{id}/enrolments?export=xlsx"
+            })
     void listsOfOrganisations(String path) throws Exception {
         for (String language : List.of("es", "en")) {
             byte[] file = download("director", path.replace("{id}", initiative()), language);
@@ -49,7 +59,10 @@ class ExportRoundTripTest {
 
     @Test
     void theTablesOfTheDataExport() throws Exception {
-        byte[] export = mvc.perform(get("/api/community/export.zip").with(as.person("admin"))).andReturn().getResponse().getContentAsByteArray();
+        byte[] export = mvc.perform(get("/api/community/export.zip").with(as.person("admin")))
+                .andReturn()
+                .getResponse()
+                .getContentAsByteArray();
 
         assertAllRegistered("organisation.csv", entry(export, "csv/organisation.csv"));
         assertNobodyIsNew("person.csv", entry(export, "csv/person.csv"));
@@ -64,18 +77,26 @@ class ExportRoundTripTest {
         JsonNode read = upload("director", "/api/actor-imports", "actors.xlsx", file);
 
         assertThat(read.path("unused")).as("only the status").hasSize(1);
-        assertThat(read.path("unchanged").asInt()).isPositive().isEqualTo(read.path("lines").asInt() - read.path("corrections").asInt());
+        assertThat(read.path("unchanged").asInt())
+                .isPositive()
+                .isEqualTo(read.path("lines").asInt() - read.path("corrections").asInt());
     }
 
     private String initiative() {
-        return jdbc.sql("SELECT id::text FROM initiative WHERE name LIKE '%Energía Eléctrica' ORDER BY reference LIMIT 1").query(String.class).single();
+        return jdbc.sql(
+                        "SELECT id::text FROM initiative WHERE name LIKE '%Energía Eléctrica' ORDER BY reference LIMIT 1")
+                .query(String.class)
+                .single();
     }
 
     private void assertAllRegistered(String name, byte[] file) {
         JsonNode read = upload("director", "/api/actor-imports?kind=FIRM", name, file);
 
         assertThat(read.path("left")).isEmpty();
-        assertThat(read.path("unchanged").asInt()).as("%s", read).isPositive().isEqualTo(read.path("lines").asInt());
+        assertThat(read.path("unchanged").asInt())
+                .as("%s", read)
+                .isPositive()
+                .isEqualTo(read.path("lines").asInt());
     }
 
     private void assertNobodyIsNew(String name, byte[] file) {
@@ -87,11 +108,20 @@ class ExportRoundTripTest {
     }
 
     private byte[] download(String user, String path, String language) throws Exception {
-        return mvc.perform(get(path).header("Accept-Language", language).with(as.visitor(user))).andReturn().getResponse().getContentAsByteArray();
+        return mvc.perform(get(path).header("Accept-Language", language).with(as.visitor(user)))
+                .andReturn()
+                .getResponse()
+                .getContentAsByteArray();
     }
 
     private JsonNode upload(String user, String path, String name, byte[] file) {
-        return JsonMapper.shared().readTree(Answer.of(mvc, 201, multipart(path).file(new MockMultipartFile("file", name, null, file)).with(as.person(user))));
+        return JsonMapper.shared()
+                .readTree(Answer.of(
+                        mvc,
+                        201,
+                        multipart(path)
+                                .file(new MockMultipartFile("file", name, null, file))
+                                .with(as.person(user))));
     }
 
     private static byte[] entry(byte[] archive, String name) throws IOException {

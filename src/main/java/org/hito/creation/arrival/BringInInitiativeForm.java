@@ -67,7 +67,16 @@ public record BringInInitiativeForm(
             String municipality) {
 
         ActorFacts facts(String registeredName) {
-            return new ActorFacts(registeredName, kind, chainLink, size, anchor, municipality, null, null, ActorFacts.ticked(constituted));
+            return new ActorFacts(
+                    registeredName,
+                    kind,
+                    chainLink,
+                    size,
+                    anchor,
+                    municipality,
+                    null,
+                    null,
+                    ActorFacts.ticked(constituted));
         }
     }
 

@@ -140,7 +140,8 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
     }
 
     private List<FieldError> validate(Answers answers) {
-        return Stream.concat(wrongDays(answers).stream(), taxIds.errors(answers, "actors").stream()).toList();
+        return Stream.concat(wrongDays(answers).stream(), taxIds.errors(answers, "actors").stream())
+                .toList();
     }
 
     /** What lies behind happened in its order; what lies ahead keeps the order of every plan, and may be late already. */

@@ -49,7 +49,9 @@ public class KnownNames {
                         .noneMatch(known -> plain(known.name()).equals(plain(it))))
                 .distinct()
                 .map(it -> text("creation.arrival.known.nobody", it));
-        return Stream.of(here, otherNames(data).stream(), nobody).flatMap(it -> it).toList();
+        return Stream.of(here, otherNames(data).stream(), nobody)
+                .flatMap(it -> it)
+                .toList();
     }
 
     /** Warns of actors whose tax id belongs to another name, in the register or in an earlier row. */
@@ -59,7 +61,8 @@ public class KnownNames {
         for (JsonNode actor : data.path("actors")) {
             String name = actor.path("name").asString("");
             TaxId.read(actor.path("taxId").asString(""))
-                    .map(taxId -> holders.computeIfAbsent(taxId.written(), it -> organisations.withTaxId(it).orElse(name)))
+                    .map(taxId -> holders.computeIfAbsent(
+                            taxId.written(), it -> organisations.withTaxId(it).orElse(name)))
                     .filter(holder -> !plain(holder).equals(plain(name)))
                     .ifPresent(holder -> warnings.add(text("creation.arrival.known.tax-id", name, holder)));
         }

@@ -87,7 +87,11 @@ class WhatItHas {
                 .toList();
         if (!commitments.isEmpty()) {
             resources.committed(initiative, commitments);
-            keep(initiative, "record-commitments", "commitments", asRegistered(data.path("commitments"), "actor", registered));
+            keep(
+                    initiative,
+                    "record-commitments",
+                    "commitments",
+                    asRegistered(data.path("commitments"), "actor", registered));
         }
         List<PhaseResources.Told> money = told(form.cash()).stream()
                 .map(it -> new PhaseResources.Told(
@@ -129,7 +133,9 @@ class WhatItHas {
     private static JsonNode asRegistered(JsonNode rows, String nameField, UnaryOperator<String> registered) {
         JsonNode copy = rows.deepCopy();
         for (JsonNode row : copy) {
-            ((ObjectNode) row).put(nameField, registered.apply(row.path(nameField).asString(""))).remove("taxId");
+            ((ObjectNode) row)
+                    .put(nameField, registered.apply(row.path(nameField).asString("")))
+                    .remove("taxId");
         }
         return copy;
     }

@@ -96,7 +96,8 @@ final class ListWorkbook {
                 sheet.style(row, column).format("yyyy-mm-dd hh:mm").set();
             } else if (value != null) {
                 String text = text(value);
-                sheet.inlineString(row, column, XlsxText.escape(text.substring(0, Math.min(text.length(), MAX_CELL_LENGTH))));
+                sheet.inlineString(
+                        row, column, XlsxText.escape(text.substring(0, Math.min(text.length(), MAX_CELL_LENGTH))));
                 widths[column] = Math.max(widths[column], Math.min(MAX_WIDTH, text.length() + FILTER_BUTTON_WIDTH));
                 sheet.width(column, widths[column]);
             }

@@ -46,7 +46,8 @@ public final class TypedNumber {
 
     /** Without space and what nobody sees, minus and apostrophe in one spelling. */
     static String bare(String typed) {
-        return APOSTROPHE.matcher(INVISIBLE.matcher(typed).replaceAll(""))
+        return APOSTROPHE
+                .matcher(INVISIBLE.matcher(typed).replaceAll(""))
                 .replaceAll("'")
                 .replace('\u2212', '-');
     }

@@ -20,21 +20,22 @@ import java.util.stream.Collectors;
  */
 public final class TypedPeriod {
 
-    private static final List<Pattern> ORDINALS = patterns(
-            "i|primero?|first", "ii|segundo|second", "iii|tercero?|third", "iv|cuarto|fourth");
+    private static final List<Pattern> ORDINALS =
+            patterns("i|primero?|first", "ii|segundo|second", "iii|tercero?|third", "iv|cuarto|fourth");
     private static final String ORDINAL = "(?<number>0?[1-9]|1[0-2]|"
             + ORDINALS.stream().map(Pattern::pattern).collect(Collectors.joining("|"))
             + ")[.°]?(?:er|ro|do|to|st|nd|rd|th|[ºo])?\\.?";
     private static final String ROMAN_NUMBER = "(?<number>iv|i{1,3})";
-    private static final String KIND = "(?<kind>trim(?:estre)?|tri|quarter|qtr|sem(?:estre|ester)?|half|mes|month|[tqshm])\\.?";
+    private static final String KIND =
+            "(?<kind>trim(?:estre)?|tri|quarter|qtr|sem(?:estre|ester)?|half|mes|month|[tqshm])\\.?";
     private static final String MONTH = "(?<month>" + MONTH_NAME + ")\\.?";
     private static final String UNTIL = "(?: ?[-/] ?| a | to )";
     private static final String FROM = "(?<from>" + MONTH_NAME + ")\\.?";
 
     private static final List<Pattern> YEARS =
             patterns("(?:(?:ano|year|yr|vigencia)[ _]?)?" + FULL_YEAR + "(?: ?\\[yr\\k<year>])?");
-    private static final List<Pattern> MONTHS = patterns(
-            MONTH + GAP + YEAR, FULL_YEAR + GAP + MONTH, FULL_YEAR + "(?<month>\\d{2})");
+    private static final List<Pattern> MONTHS =
+            patterns(MONTH + GAP + YEAR, FULL_YEAR + GAP + MONTH, FULL_YEAR + "(?<month>\\d{2})");
     private static final List<Pattern> NAMED = patterns(
             ORDINAL + " ?" + KIND + GAP + YEAR,
             KIND + " ?" + ORDINAL + GAP + YEAR,
@@ -42,8 +43,7 @@ public final class TypedPeriod {
             FULL_YEAR + GAP + ORDINAL + " ?" + KIND);
     private static final List<Pattern> ARABIC =
             patterns(FULL_YEAR + " ?[/.-] ?(?<number>\\d{1,2})", "(?<number>\\d{1,2}) ?[/.-] ?" + FULL_YEAR);
-    private static final List<Pattern> ROMAN =
-            patterns(FULL_YEAR + GAP + ROMAN_NUMBER, ROMAN_NUMBER + GAP + FULL_YEAR);
+    private static final List<Pattern> ROMAN = patterns(FULL_YEAR + GAP + ROMAN_NUMBER, ROMAN_NUMBER + GAP + FULL_YEAR);
     private static final List<Pattern> SPANS = patterns(
             FROM + "(?:" + GAP + "(?:\\d{4}|\\d{2}))?" + UNTIL + MONTH + GAP + YEAR,
             FULL_YEAR + GAP + FROM + UNTIL + MONTH);
@@ -51,8 +51,12 @@ public final class TypedPeriod {
     /** "Sí" is not semester I, and "IT" is not the first quarter. */
     private static final String NO_SHORT_WORD = "(?![a-z]{2}\\.?$)";
 
-    private static final List<Pattern> PARTS_OF_YEAR =
-            patterns(MONTH, FROM + UNTIL + MONTH, NO_SHORT_WORD + ORDINAL + " ?" + KIND, NO_SHORT_WORD + KIND + " ?" + ORDINAL, ROMAN_NUMBER);
+    private static final List<Pattern> PARTS_OF_YEAR = patterns(
+            MONTH,
+            FROM + UNTIL + MONTH,
+            NO_SHORT_WORD + ORDINAL + " ?" + KIND,
+            NO_SHORT_WORD + KIND + " ?" + ORDINAL,
+            ROMAN_NUMBER);
 
     private static final int MONTHS_IN_YEAR = 12;
 
@@ -88,8 +92,10 @@ public final class TypedPeriod {
         return match(YEARS, text)
                 .map(it -> DateRange.ofMonths(YearMonth.of(year(it), MONTHS_IN_YEAR), MONTHS_IN_YEAR))
                 .or(() -> match(ARABIC, text).map(it -> numbered(it, kind)))
-                .or(() -> match(ROMAN, text).map(it -> numbered(it, kind == PeriodKind.MONTH ? PeriodKind.QUARTER : kind)))
-                .or(() -> match(MONTHS, text).map(it -> PeriodKind.MONTH.range(year(it), DateWords.month(it.group("month")))))
+                .or(() -> match(ROMAN, text)
+                        .map(it -> numbered(it, kind == PeriodKind.MONTH ? PeriodKind.QUARTER : kind)))
+                .or(() -> match(MONTHS, text)
+                        .map(it -> PeriodKind.MONTH.range(year(it), DateWords.month(it.group("month")))))
                 .or(() -> match(NAMED, text).map(it -> numbered(it, kind(it.group("kind")))))
                 .or(() -> match(SPANS, text).flatMap(TypedPeriod::span));
     }

@@ -49,11 +49,13 @@ public final class TypedQuantity {
             return Optional.empty();
         }
         // "1,500 millones" can mean two numbers.
-        if (AMBIGUOUS.matcher(parts.group(2)).matches() && zeros(words(parts.group(1), parts.group(3), words(unit))) > 0) {
+        if (AMBIGUOUS.matcher(parts.group(2)).matches()
+                && zeros(words(parts.group(1), parts.group(3), words(unit))) > 0) {
             return Optional.empty();
         }
-        return powerOfTen(parts.group(1), parts.group(3), unit).flatMap(power -> TypedNumber.read(parts.group(2), decimals)
-                .map(it -> TypedNumber.plain(it.scaleByPowerOfTen(power))));
+        return powerOfTen(parts.group(1), parts.group(3), unit)
+                .flatMap(power -> TypedNumber.read(parts.group(2), decimals)
+                        .map(it -> TypedNumber.plain(it.scaleByPowerOfTen(power))));
     }
 
     /** The power of ten that converts a number with this text around it to the unit; empty if the text names another unit. */
@@ -61,7 +63,8 @@ public final class TypedQuantity {
         List<String> expected = words(unit);
         List<String> given = words(prefix, suffix, expected);
         boolean sameUnit = given.stream()
-                .allMatch(it -> expected.contains(it) || ZEROS.containsKey(it) || (isMoney(expected) && it.equals("$")));
+                .allMatch(
+                        it -> expected.contains(it) || ZEROS.containsKey(it) || (isMoney(expected) && it.equals("$")));
         // "$ 325" in a field of millions can mean two numbers.
         boolean ambiguous = zeros(given) == 0 && zeros(expected) > 0;
         return sameUnit && !ambiguous ? Optional.of(zeros(given) - zeros(expected)) : Optional.empty();

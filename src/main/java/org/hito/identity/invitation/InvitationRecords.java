@@ -12,10 +12,13 @@ class InvitationRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(RecordType.of("invitation-list", "invitation")
-                .events("identity.invitation-withdrawn", "identity.person-invited")
-                .address("/invitation-lists/{id}")
-                .with(new Aspect.Title("""
+        return List.of(
+                RecordType.of("invitation-list", "invitation")
+                        .events("identity.invitation-withdrawn", "identity.person-invited")
+                        .address("/invitation-lists/{id}")
+                        .with(
+                                new Aspect.Title(
+                                        """
                         SELECT it.id, f.name FROM spreadsheet_upload it JOIN spreadsheet_upload_file f ON f.upload = it.id
                         WHERE it.id = ANY (:ids) AND it.importer = 'people'
                         """)));

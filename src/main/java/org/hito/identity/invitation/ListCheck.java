@@ -61,11 +61,14 @@ class ListCheck {
                 ? names.contains(PlainName.of(it.displayName()))
                 : here.contains(it.email().toLowerCase(Locale.ROOT));
         List<ListedPerson> fresh = all.stream().filter(known.negate()).toList();
-        List<ListedPerson> wrong = fresh.stream().filter(it -> !it.errors().isEmpty()).toList();
+        List<ListedPerson> wrong =
+                fresh.stream().filter(it -> !it.errors().isEmpty()).toList();
         return new PeopleList(
                 upload.id(),
                 upload.fileName(),
-                IntStream.range(0, sheet.sheet().header().size()).mapToObj(it -> column(sheet, it)).toList(),
+                IntStream.range(0, sheet.sheet().header().size())
+                        .mapToObj(it -> column(sheet, it))
+                        .toList(),
                 fresh.stream().filter(it -> it.errors().isEmpty()).toList(),
                 wrong,
                 all.stream().filter(known).toList(),
@@ -89,23 +92,31 @@ class ListCheck {
     private List<ImportWarning> warnings(Mapping mapping) {
         List<Remark> remarks = new ArrayList<>(mapping.remarks());
         mapping.problems().forEach(it -> remarks.add(Remark.of("COLUMNS_UNCLEAR", it)));
-        remark("FURTHER_ADDRESSES", mapping.sheet(), it -> it.addresses().size() > 1).ifPresent(remarks::add);
+        remark("FURTHER_ADDRESSES", mapping.sheet(), it -> it.addresses().size() > 1)
+                .ifPresent(remarks::add);
         remark("ERROR_CELL", mapping.sheet(), PersonRow::hasErrorCell).ifPresent(remarks::add);
         return remarks.stream().map(it -> it.in(texts)).toList();
     }
 
     private static Optional<Remark> remark(String code, MappedSheet sheet, Predicate<PersonRow> applies) {
-        List<Integer> rows = rows(sheet).filter(applies).map(it -> it.line().number()).toList();
+        List<Integer> rows =
+                rows(sheet).filter(applies).map(it -> it.line().number()).toList();
         return rows.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Remark.of(code, Message.of("identity.list.warning." + code, RowRanges.of(rows))).inRows(rows));
+                : Optional.of(Remark.of(code, Message.of("identity.list.warning." + code, RowRanges.of(rows)))
+                        .inRows(rows));
     }
 
     private static ListColumn column(MappedSheet sheet, int column) {
         ImportField field = sheet.field(column);
         return new ListColumn(
                 sheet.sheet().header().get(column),
-                sheet.sheet().lines().stream().map(it -> it.cell(column)).filter(it -> !it.isEmpty()).distinct().limit(EXAMPLES).toList(),
+                sheet.sheet().lines().stream()
+                        .map(it -> it.cell(column))
+                        .filter(it -> !it.isEmpty())
+                        .distinct()
+                        .limit(EXAMPLES)
+                        .toList(),
                 field == null ? null : PersonField.valueOf(field.key()).group());
     }
 
@@ -139,7 +150,9 @@ class ListCheck {
 
     /** Includes closed accounts, so that an exported list of people invites nobody again. */
     private Set<String> accountNames() {
-        return jdbc.sql("SELECT display_name FROM person").query((row, n) -> PlainName.of(row.getString(1))).set();
+        return jdbc.sql("SELECT display_name FROM person")
+                .query((row, n) -> PlainName.of(row.getString(1)))
+                .set();
     }
 
     private Set<String> here(Collection<String> emails) {

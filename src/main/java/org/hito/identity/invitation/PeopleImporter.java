@@ -58,7 +58,8 @@ public class PeopleImporter implements Importer {
         return imports.store(this, null, List.of(file), answers, (upload, progress) -> {
             MappedSheet sheet = upload.mapping().sheet();
             sheet.sheet().mustHaveLines();
-            if (sheet.target().fields().stream().anyMatch(it -> !it.repeatable() && sheet.columns(it.key()).size() > 1)) {
+            if (sheet.target().fields().stream()
+                    .anyMatch(it -> !it.repeatable() && sheet.columns(it.key()).size() > 1)) {
                 throw new BadInput("problem.people-list-column-twice");
             }
             return read(upload);

@@ -40,10 +40,16 @@ class PeopleSchema implements ImportSchema {
     PeopleSchema(MessageSource texts) {
         Vocabulary<PersonField> headings = Vocabulary.of(texts, PersonField.class);
         for (String heading : Vocabulary.words(texts, "PersonField.EMAIL.numbered")) {
-            headings.add(EMAIL, IntStream.rangeClosed(1, NUMBERED_ADDRESSES).mapToObj(it -> heading.replace("#", String.valueOf(it))).toList());
+            headings.add(
+                    EMAIL,
+                    IntStream.rangeClosed(1, NUMBERED_ADDRESSES)
+                            .mapToObj(it -> heading.replace("#", String.valueOf(it)))
+                            .toList());
         }
-        List<ImportField> fields = Stream.of(PersonField.values()).map(PeopleSchema::field).toList();
-        target = new ImportTarget("people", Message.of("identity.people.title"), fields, headings.map(PersonField::name));
+        List<ImportField> fields =
+                Stream.of(PersonField.values()).map(PeopleSchema::field).toList();
+        target = new ImportTarget(
+                "people", Message.of("identity.people.title"), fields, headings.map(PersonField::name));
     }
 
     private static ImportField field(PersonField constant) {
@@ -105,8 +111,13 @@ class PeopleSchema implements ImportSchema {
         if (outer < 0 || inner < 0) {
             return false;
         }
-        List<Sheet.Line> filled = sheet.lines().stream().filter(it -> !it.cell(inner).isEmpty()).toList();
-        return 2 * filled.stream().filter(it -> PersonRow.includes(it.cell(outer), it.cell(inner))).count() > filled.size();
+        List<Sheet.Line> filled =
+                sheet.lines().stream().filter(it -> !it.cell(inner).isEmpty()).toList();
+        return 2
+                        * filled.stream()
+                                .filter(it -> PersonRow.includes(it.cell(outer), it.cell(inner)))
+                                .count()
+                > filled.size();
     }
 
     @Override

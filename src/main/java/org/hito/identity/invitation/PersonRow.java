@@ -66,7 +66,8 @@ record PersonRow(MappedSheet sheet, Sheet.Line line) {
 
     private static String withMissingWords(String name, String surnames) {
         Set<String> present = Set.copyOf(words(name));
-        return Stream.concat(Stream.of(name), Stream.of(surnames.split(" ")).filter(it -> !present.containsAll(words(it))))
+        return Stream.concat(
+                        Stream.of(name), Stream.of(surnames.split(" ")).filter(it -> !present.containsAll(words(it))))
                 .collect(Collectors.joining(" "))
                 .strip();
     }
@@ -76,7 +77,10 @@ record PersonRow(MappedSheet sheet, Sheet.Line line) {
     }
 
     private String joined(PersonField... fields) {
-        return Stream.of(fields).flatMap(this::texts).collect(Collectors.joining(" ")).replaceAll("\\s+", " ");
+        return Stream.of(fields)
+                .flatMap(this::texts)
+                .collect(Collectors.joining(" "))
+                .replaceAll("\\s+", " ");
     }
 
     private Stream<String> texts(PersonField field) {
@@ -85,7 +89,10 @@ record PersonRow(MappedSheet sheet, Sheet.Line line) {
 
     private boolean hasValue(int column) {
         Cell cell = line.typed(column);
-        boolean mergedAcross = cell.copy() && column > 0 && sheet.field(column - 1) != null && cell.text().equals(line.cell(column - 1));
+        boolean mergedAcross = cell.copy()
+                && column > 0
+                && sheet.field(column - 1) != null
+                && cell.text().equals(line.cell(column - 1));
         // Na and Nan are names, although they look like marks for a missing value.
         boolean missing = NoValue.is(cell) && !cell.text().matches("[A-Z][a-z]+");
         return !mergedAcross && !missing && !CellError.is(cell.text());

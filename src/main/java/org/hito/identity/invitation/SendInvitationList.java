@@ -42,7 +42,12 @@ public class SendInvitationList
     private final PersonInvitations invitations;
     private final People people;
 
-    SendInvitationList(PeopleImporter lists, UploadStore uploads, ImportProgress progress, PersonInvitations invitations, People people) {
+    SendInvitationList(
+            PeopleImporter lists,
+            UploadStore uploads,
+            ImportProgress progress,
+            PersonInvitations invitations,
+            People people) {
         this.lists = lists;
         this.uploads = uploads;
         this.progress = progress;

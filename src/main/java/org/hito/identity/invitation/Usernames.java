@@ -33,8 +33,12 @@ class Usernames {
         if (people.findByUsername(name).isEmpty()) {
             return name;
         }
-        // A contact export may have hundreds of addresses such as info@, so the numbers are not tried one query at a time.
-        Set<String> taken = jdbc.sql("SELECT username FROM person WHERE starts_with(username, ?)").param(name).query(String.class).set();
+        // A contact export may have hundreds of addresses such as info@, so the numbers are not tried one query at a
+        // time.
+        Set<String> taken = jdbc.sql("SELECT username FROM person WHERE starts_with(username, ?)")
+                .param(name)
+                .query(String.class)
+                .set();
         String free = name;
         for (int next = 2; taken.contains(free); next++) {
             free = name + next;

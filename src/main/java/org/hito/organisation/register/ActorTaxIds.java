@@ -37,7 +37,8 @@ public class ActorTaxIds {
             Answers row = rows.get(i);
             row.text("taxId")
                     .filter(it -> !it.isEmpty())
-                    .flatMap(it -> TaxIdRule.wrong(it).or(() -> conflict(row.text("name").orElse(""), it, earlier)))
+                    .flatMap(it -> TaxIdRule.wrong(it)
+                            .or(() -> conflict(row.text("name").orElse(""), it, earlier)))
                     .ifPresent(it -> errors.add(new FieldError(prefix + it.field(), it.code(), it.args())));
         }
         return errors;
@@ -53,7 +54,8 @@ public class ActorTaxIds {
         String used = holder == null ? name : holder.name();
         boolean conflict = !taxId.equals(earlier.computeIfAbsent(PlainName.withoutLegalForm(name), it -> taxId))
                 || table.byName(ClusterActor.normalised(used))
-                        .filter(it -> holder == null ? it.taxId() != null : !it.id().equals(holder.id()))
+                        .filter(it ->
+                                holder == null ? it.taxId() != null : !it.id().equals(holder.id()))
                         .isPresent();
         return conflict
                 ? Optional.of(new FieldError("taxId", "option", Map.of("kind", "otherTaxId", "limit", used)))
@@ -65,8 +67,8 @@ public class ActorTaxIds {
     public String register(ActorFacts facts, TaxId taxId, UUID initiative) {
         organisations.lock();
         return table.byTaxId(taxId)
-                .orElseGet(() -> organisations.addOrChange(facts.name(), initiative,
-                        it -> it.learning(facts).withTaxId(Objects.requireNonNullElse(it.taxId(), taxId))))
+                .orElseGet(() -> organisations.addOrChange(facts.name(), initiative, it -> it.learning(facts)
+                        .withTaxId(Objects.requireNonNullElse(it.taxId(), taxId))))
                 .name();
     }
 }

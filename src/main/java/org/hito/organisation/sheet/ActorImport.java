@@ -85,11 +85,13 @@ public record ActorImport(
             return summary;
         }
         List<MappingSummary.Entry> entries = columns.stream()
-                .flatMap(it -> Stream.ofNullable(it.column()).map(column -> new MappingSummary.Entry(Message.text(it.heading()), Message.of(column))))
+                .flatMap(it -> Stream.ofNullable(it.column())
+                        .map(column -> new MappingSummary.Entry(Message.text(it.heading()), Message.of(column))))
                 .toList();
         List<Remark> remarks = new ArrayList<>(Remark.ofLeftOut(left));
         if (!unused.isEmpty()) {
-            remarks.add(Remark.of("UNUSED_COLUMN", Message.of("import.warning.UNUSED_COLUMN", String.join(", ", unused))));
+            remarks.add(
+                    Remark.of("UNUSED_COLUMN", Message.of("import.warning.UNUSED_COLUMN", String.join(", ", unused))));
         }
         return new MappingSummary(List.of(new MappingSummary.SheetSummary(fileName, entries)), remarks);
     }

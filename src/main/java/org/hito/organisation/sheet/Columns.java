@@ -38,7 +38,9 @@ record Columns(MappedSheet mapped, @Nullable ActorKind kind) {
 
     /** From the left. */
     List<TakenColumn> all() {
-        return IntStream.range(0, mapped.sheet().header().size()).mapToObj(this::taken).toList();
+        return IntStream.range(0, mapped.sheet().header().size())
+                .mapToObj(this::taken)
+                .toList();
     }
 
     private TakenColumn taken(int index) {
@@ -72,7 +74,9 @@ record Columns(MappedSheet mapped, @Nullable ActorKind kind) {
             return "";
         }
         // A cell may list its chain links on separate lines.
-        return column == Column.CHAIN_LINKS ? line.multiline(mapped.columns(column.name()).get(0)) : cell.text();
+        return column == Column.CHAIN_LINKS
+                ? line.multiline(mapped.columns(column.name()).get(0))
+                : cell.text();
     }
 
     /** Null if the cell says neither yes nor no. */

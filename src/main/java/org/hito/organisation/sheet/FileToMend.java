@@ -43,8 +43,8 @@ public class FileToMend {
             throw StateMoved.slip("problem.actor-import-file-gone");
         }
         Sheet sheet = importer.sheet(read.file());
-        Map<Integer, ImportLine> wrong = imports.toMend(read).stream()
-                .collect(Collectors.toMap(ImportLine::number, Function.identity()));
+        Map<Integer, ImportLine> wrong =
+                imports.toMend(read).stream().collect(Collectors.toMap(ImportLine::number, Function.identity()));
         ByteArrayOutputStream content = new ByteArrayOutputStream();
         try (Workbook workbook = new Workbook(content, "Hito", "1.0")) {
             Worksheet page = workbook.newWorksheet(text("actor.import.problems", locale));
@@ -62,7 +62,10 @@ public class FileToMend {
                 ImportLine found = wrong.get(line.number());
                 if (found != null) {
                     row++;
-                    row(page, row, IntStream.range(0, told).mapToObj(line::multiline).toList());
+                    row(
+                            page,
+                            row,
+                            IntStream.range(0, told).mapToObj(line::multiline).toList());
                     mark(page, row, read, found.errors());
                     page.inlineString(row, told, told(read, found.errors(), locale));
                 }
@@ -93,8 +96,7 @@ public class FileToMend {
 
     private String told(ActorImport read, List<FieldError> errors, Locale locale) {
         return errors.stream()
-                .map(it -> read.label(it.field()).in(texts)
-                        + ": " + it.message(texts, locale))
+                .map(it -> read.label(it.field()).in(texts) + ": " + it.message(texts, locale))
                 .collect(Collectors.joining(" "));
     }
 

@@ -29,7 +29,11 @@ final class GridSchema implements ImportSchema {
                 .map(it -> it == Column.CHAIN_LINKS ? CHAIN_LINK : it.field())
                 .map(it -> keys.contains(it) ? it : null);
         fields.forEach(it -> headings.add(it.key(), List.of(it.label())));
-        target = new ImportTarget(list.key(), Message.text(list.label()), fields.stream().map(GridSchema::field).toList(), headings);
+        target = new ImportTarget(
+                list.key(),
+                Message.text(list.label()),
+                fields.stream().map(GridSchema::field).toList(),
+                headings);
     }
 
     private static ImportField field(FormField field) {
@@ -46,7 +50,9 @@ final class GridSchema implements ImportSchema {
     @Override
     public int knownHeadings(List<String> row) {
         int known = Math.max(target.headings().count(row), words.columns().count(row));
-        boolean kindOnly = known == 1 && target.headings().find(row.get(0)) == null && row.stream().anyMatch(words::isKind);
+        boolean kindOnly = known == 1
+                && target.headings().find(row.get(0)) == null
+                && row.stream().anyMatch(words::isKind);
         return kindOnly ? 0 : known;
     }
 
@@ -60,7 +66,9 @@ final class GridSchema implements ImportSchema {
     @Override
     public List<@Nullable String> proposeColumns(ImportTarget target, Sheet sheet, Answers answers) {
         return sheet.headingRow() == 0
-                ? target.fields().stream().<@Nullable String>map(ImportField::key).toList()
+                ? target.fields().stream()
+                        .<@Nullable String>map(ImportField::key)
+                        .toList()
                 : words.recognise(target, sheet);
     }
 }

@@ -31,11 +31,13 @@ class KnownLines {
 
     /** Their row numbers. */
     Set<Integer> of(Columns columns) {
-        Map<String, List<Sheet.Line>> byName =
-                columns.lines().stream().collect(Collectors.groupingBy(it -> PlainName.of(columns.of(it, Column.NAME))));
+        Map<String, List<Sheet.Line>> byName = columns.lines().stream()
+                .collect(Collectors.groupingBy(it -> PlainName.of(columns.of(it, Column.NAME))));
         return register.namedIncludingMerged(byName.keySet()).stream()
                 .flatMap(known -> byName.getOrDefault(PlainName.of(known.name()), List.of()).stream()
-                        .filter(line -> Stream.of(Column.values()).filter(columns::has).allMatch(it -> agrees(line, columns, it, known))))
+                        .filter(line -> Stream.of(Column.values())
+                                .filter(columns::has)
+                                .allMatch(it -> agrees(line, columns, it, known))))
                 .map(Sheet.Line::number)
                 .collect(Collectors.toSet());
     }
@@ -53,19 +55,23 @@ class KnownLines {
             case SIZE -> known.size() != null && known.size().name().equals(words.size(cell));
             case CHAIN_LINKS -> sameLinks(words.links(cell), columns.mapped().heading(column.name()), known);
             case ANCHOR -> Objects.equals(known.anchor(), columns.answer(line, column));
-            case CONSTITUTED -> known.constituted() != null && known.constituted().equals(columns.answer(line, column));
-            case MUNICIPALITY -> known.municipality() != null && letters(known.municipality()).equals(letters(cell));
+            case CONSTITUTED ->
+                known.constituted() != null && known.constituted().equals(columns.answer(line, column));
+            case MUNICIPALITY ->
+                known.municipality() != null && letters(known.municipality()).equals(letters(cell));
         };
     }
 
     private static boolean sameTaxId(String cell, @Nullable TaxId known) {
-        return known != null && (cell.equals(known.digits()) || letters(cell).equals(known.digits() + known.checkDigit()));
+        return known != null
+                && (cell.equals(known.digits()) || letters(cell).equals(known.digits() + known.checkDigit()));
     }
 
     /** The lists of an initiative show only one link of each firm. */
     private boolean sameLinks(List<String> links, String heading, Organisation known) {
         List<String> registered = known.chainLinks().stream().map(Enum::name).toList();
-        return registered.containsAll(links) && (links.containsAll(registered) || words.is(heading, SheetWords.Hint.ONE_LINK));
+        return registered.containsAll(links)
+                && (links.containsAll(registered) || words.is(heading, SheetWords.Hint.ONE_LINK));
     }
 
     private static String letters(String text) {

@@ -157,7 +157,9 @@ final class LineCheck {
             return number;
         }
         BigDecimal value = new BigDecimal(number.replace(',', '.'));
-        return value.scale() < 0 || value.stripTrailingZeros().scale() > 0 ? number : value.toBigInteger().toString();
+        return value.scale() < 0 || value.stripTrailingZeros().scale() > 0
+                ? number
+                : value.toBigInteger().toString();
     }
 
     private Optional<Boolean> answer(Sheet.Line line, Column column, String field, List<FieldError> errors) {

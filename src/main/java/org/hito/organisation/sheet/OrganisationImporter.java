@@ -26,7 +26,12 @@ public class OrganisationImporter implements Importer {
     private final Organisations organisations;
     private final MessageSource texts;
 
-    OrganisationImporter(Imports flow, OrganisationSchema schema, ReadActorFile reading, Organisations organisations, MessageSource texts) {
+    OrganisationImporter(
+            Imports flow,
+            OrganisationSchema schema,
+            ReadActorFile reading,
+            Organisations organisations,
+            MessageSource texts) {
         this.flow = flow;
         this.schema = schema;
         this.reading = reading;
@@ -40,10 +45,11 @@ public class OrganisationImporter implements Importer {
      * @param kind of all rows, if no column has it
      */
     public ActorImport read(UploadedFile file, Answers answers, @Nullable ActorKind kind) {
-        return flow.store(this, null, List.of(file), answers.with(OrganisationSchema.KIND, kind), (upload, progress) -> {
-            upload.mapping().requireValid(texts);
-            return reading.read(upload, progress);
-        });
+        return flow.store(
+                this, null, List.of(file), answers.with(OrganisationSchema.KIND, kind), (upload, progress) -> {
+                    upload.mapping().requireValid(texts);
+                    return reading.read(upload, progress);
+                });
     }
 
     /** Parses a stored upload again. */

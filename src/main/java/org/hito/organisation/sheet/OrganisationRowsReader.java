@@ -80,7 +80,8 @@ public class OrganisationRowsReader {
     }
 
     /** A value that is not understood becomes an empty text, so that no default takes its place. */
-    private Map<String, String> row(List<FormField> fields, MappedSheet sheet, Sheet.Line line, List<ProblemGroup.Occurrence> problems) {
+    private Map<String, String> row(
+            List<FormField> fields, MappedSheet sheet, Sheet.Line line, List<ProblemGroup.Occurrence> problems) {
         Map<String, String> row = new HashMap<>();
         for (FormField field : fields) {
             Cell cell = sheet.cell(line, field.key());
@@ -101,7 +102,9 @@ public class OrganisationRowsReader {
     private Optional<String> value(FormField field, MappedSheet sheet, Cell cell) {
         return switch (field.type()) {
             case CHECKBOX -> Optional.ofNullable(YesNo.read(cell).value()).map(String::valueOf);
-            case DATE -> Optional.ofNullable(sheet.dates(field.key()).read(cell).value()).map(it -> it.last().toString());
+            case DATE ->
+                Optional.ofNullable(sheet.dates(field.key()).read(cell).value())
+                        .map(it -> it.last().toString());
             case SELECT, RADIO -> option(field, cell.text());
             default -> Optional.of(cell.text());
         };

@@ -59,7 +59,8 @@ class OrganisationSchema implements ImportSchema {
         return knownHeadings(sheet.header()) == 1
                 && !sheet.lines().isEmpty()
                 && IntStream.range(0, sheet.header().size())
-                        .anyMatch(it -> words.isKind(sheet.header().get(it)) && words.isKind(sheet.lines().get(0).cell(it)));
+                        .anyMatch(it -> words.isKind(sheet.header().get(it))
+                                && words.isKind(sheet.lines().get(0).cell(it)));
     }
 
     @Override
@@ -72,7 +73,8 @@ class OrganisationSchema implements ImportSchema {
         if (sheet.has(Column.KIND.name())) {
             return List.of();
         }
-        List<Question.Option> kinds = Stream.of(ActorKind.values()).map(Question.Option::of).toList();
+        List<Question.Option> kinds =
+                Stream.of(ActorKind.values()).map(Question.Option::of).toList();
         return List.of(Question.of(KIND, Message.of("actor.import.columns.kind"), kinds, sheet.answers()));
     }
 

@@ -59,9 +59,12 @@ class ReadActorFile {
     /** Replaces the user's previous preview, unless that was confirmed. */
     ActorImport read(Upload upload, ImportProgress.Task progress) {
         Columns columns = Columns.of(upload.mapping().sheet());
-        LineCheck check = new LineCheck(commands.form(RegisterOrganisation.class, null).schema(), columns, words, json);
+        LineCheck check =
+                new LineCheck(commands.form(RegisterOrganisation.class, null).schema(), columns, words, json);
         Set<Integer> unchanged = known.of(columns);
-        List<Sheet.Line> others = columns.lines().stream().filter(it -> !unchanged.contains(it.number())).toList();
+        List<Sheet.Line> others = columns.lines().stream()
+                .filter(it -> !unchanged.contains(it.number()))
+                .toList();
         // Each row is validated, compared with similar names, and stored.
         progress.expect(3 * others.size());
         List<ImportLine> checked = new ArrayList<>();
@@ -86,8 +89,10 @@ class ReadActorFile {
                         columns.all(),
                         columns.unused(),
                         columns.kind(),
-                        columns.mapped().sheet().left().stream().filter(it -> SkippedPart.of(it).isPresent()).toList(),
- summary(upload.mapping(), notFirms),
+                        columns.mapped().sheet().left().stream()
+                                .filter(it -> SkippedPart.of(it).isPresent())
+                                .toList(),
+                        summary(upload.mapping(), notFirms),
                         lines,
                         0,
                         lines - judged.size(),
@@ -104,13 +109,15 @@ class ReadActorFile {
         MappingSummary summary = MappingSummary.of(mapping);
         List<Remark> remarks = new ArrayList<>(summary.remarks());
         if (!notFirms.isEmpty()) {
-            remarks.add(Remark.of("FIRM_DATA_IGNORED", Message.of("actor.import.firms-only", RowRanges.of(notFirms))).inRows(notFirms));
+            remarks.add(Remark.of("FIRM_DATA_IGNORED", Message.of("actor.import.firms-only", RowRanges.of(notFirms)))
+                    .inRows(notFirms));
         }
         return new MappingSummary(summary.sheets(), remarks);
     }
 
     /** Marks corrections, conflicts and similar names, and drops the rows that change nothing. */
-    private List<ImportLine> compareWithRegister(List<ImportLine> checked, Columns columns, ImportProgress.Task progress) {
+    private List<ImportLine> compareWithRegister(
+            List<ImportLine> checked, Columns columns, ImportProgress.Task progress) {
         FoundCorrections.Found found = corrections.in(checked, columns.has(Column.KIND));
         return clashes.alike(
                 clashes.found(checked.stream()

@@ -79,7 +79,9 @@ class SheetWords {
         boolean contacts = header.stream().anyMatch(it -> is(it, Hint.SURNAME))
                 && header.stream().anyMatch(it -> columns.find(it) == Column.NAME && !is(it, Hint.ANY_NAME));
         if (contacts) {
-            IntStream.range(0, header.size()).filter(it -> is(header.get(it), Hint.ANY_NAME)).forEach(it -> keys.set(it, null));
+            IntStream.range(0, header.size())
+                    .filter(it -> is(header.get(it), Hint.ANY_NAME))
+                    .forEach(it -> keys.set(it, null));
         }
         return keys;
     }

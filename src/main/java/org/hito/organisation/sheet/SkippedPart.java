@@ -21,12 +21,14 @@ public record SkippedPart(Kind kind, int line, String words, String reason) {
 
     /** Empty for a part that was read, such as a hidden row. */
     public static Optional<SkippedPart> of(LeftOut part) {
-        Optional<Kind> kind = switch (part.kind()) {
-            case TITLE, REPEATED_HEADING -> Optional.of(Kind.TITLE);
-            case TOTAL, FOOTNOTE -> Optional.of(Kind.TOTAL);
-            case SHEET, OTHER_TABLE, HIDDEN_SHEET -> Optional.of(Kind.SHEET);
-            default -> Optional.empty();
-        };
-        return kind.map(it -> new SkippedPart(it, part.line(), part.words(), part.kind().name()));
+        Optional<Kind> kind =
+                switch (part.kind()) {
+                    case TITLE, REPEATED_HEADING -> Optional.of(Kind.TITLE);
+                    case TOTAL, FOOTNOTE -> Optional.of(Kind.TOTAL);
+                    case SHEET, OTHER_TABLE, HIDDEN_SHEET -> Optional.of(Kind.SHEET);
+                    default -> Optional.empty();
+                };
+        return kind.map(
+                it -> new SkippedPart(it, part.line(), part.words(), part.kind().name()));
     }
 }

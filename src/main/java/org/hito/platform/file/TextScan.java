@@ -31,12 +31,14 @@ public final class TextScan {
     private TextScan() {}
 
     /** Reads each byte as one character. */
-    public static TextScan ofBytes(InputStreamSource content, List<String> exact, List<String> anyCase) throws IOException {
+    public static TextScan ofBytes(InputStreamSource content, List<String> exact, List<String> anyCase)
+            throws IOException {
         return of(content, StandardCharsets.ISO_8859_1.newDecoder(), exact, anyCase);
     }
 
     /** @param anyCase markers in lower case that are found in any case */
-    public static TextScan of(InputStreamSource content, CharsetDecoder decoder, List<String> exact, List<String> anyCase)
+    public static TextScan of(
+            InputStreamSource content, CharsetDecoder decoder, List<String> exact, List<String> anyCase)
             throws IOException {
         TextScan scan = new TextScan();
         try (Reader reader = new InputStreamReader(content.getInputStream(), decoder)) {

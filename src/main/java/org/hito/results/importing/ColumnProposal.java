@@ -49,7 +49,8 @@ final class ColumnProposal {
      * @param period the heading, read as a period
      * @param sample the first cells that have a value
      */
-    private record Column(int index, String heading, @Nullable String named, boolean excluded, Cell period, List<Cell> sample) {
+    private record Column(
+            int index, String heading, @Nullable String named, boolean excluded, Cell period, List<Cell> sample) {
 
         boolean isNamed(MeasurementField field) {
             return !excluded && field.name().equals(named);
@@ -76,7 +77,9 @@ final class ColumnProposal {
         }
 
         boolean countsRows() {
-            return index == 0 && IntStream.range(0, sample.size()).allMatch(it -> sample.get(it).text().equals(String.valueOf(it + 1)));
+            return index == 0
+                    && IntStream.range(0, sample.size())
+                            .allMatch(it -> sample.get(it).text().equals(String.valueOf(it + 1)));
         }
     }
 
@@ -85,7 +88,9 @@ final class ColumnProposal {
         this.headings = headings;
         this.indicators = indicators;
         List<@Nullable String> named = target.recognise(sheet);
-        columns = IntStream.range(0, named.size()).mapToObj(it -> column(it, named.get(it))).toList();
+        columns = IntStream.range(0, named.size())
+                .mapToObj(it -> column(it, named.get(it)))
+                .toList();
     }
 
     private Column column(int index, @Nullable String named) {
@@ -94,9 +99,16 @@ final class ColumnProposal {
                 index,
                 sheet.header().get(index),
                 named,
-                parts.stream().map(Cell::text).anyMatch(it -> headings.isExcluded(it) || index == 0 && NUMBER.matcher(it).matches()),
+                parts.stream()
+                        .map(Cell::text)
+                        .anyMatch(it -> headings.isExcluded(it)
+                                || index == 0 && NUMBER.matcher(it).matches()),
                 headings.period(parts).period(),
-                sheet.lines().stream().map(it -> it.typed(index)).filter(it -> !NoValue.is(it)).limit(SAMPLE).toList());
+                sheet.lines().stream()
+                        .map(it -> it.typed(index))
+                        .filter(it -> !NoValue.is(it))
+                        .limit(SAMPLE)
+                        .toList());
     }
 
     /** @param valueColumn the heading or letter of the value column, if the caller has chosen it */
@@ -104,17 +116,28 @@ final class ColumnProposal {
         List<Column> periods = free(it -> !it.excluded() && MeasurementHeadings.isPeriod(it.period()));
         if (valueColumn != null) {
             Column chosen = find(valueColumn);
-            assigned.put(chosen.index(), periods.contains(chosen) ? PERIOD_VALUES.name() : indicatorKey(chosen).orElse(VALUE.name()));
+            assigned.put(
+                    chosen.index(),
+                    periods.contains(chosen)
+                            ? PERIOD_VALUES.name()
+                            : indicatorKey(chosen).orElse(VALUE.name()));
         } else if (periods.isEmpty() && hasDefaultOrder()) {
-            return MeasurementField.DEFAULT_ORDER.stream().<@Nullable String>map(Enum::name).toList();
-        } else if (free(it -> it.isNamed(VALUE) && !MeasurementHeadings.isPeriod(it.period()) && indicatorKey(it).isEmpty()).isEmpty()) {
+            return MeasurementField.DEFAULT_ORDER.stream()
+                    .<@Nullable String>map(Enum::name)
+                    .toList();
+        } else if (free(it -> it.isNamed(VALUE)
+                        && !MeasurementHeadings.isPeriod(it.period())
+                        && indicatorKey(it).isEmpty())
+                .isEmpty()) {
             assign(periods, PERIOD_VALUES);
-            free(it -> !it.excluded()).forEach(column -> indicatorKey(column).ifPresent(it -> assigned.put(column.index(), it)));
+            free(it -> !it.excluded())
+                    .forEach(column -> indicatorKey(column).ifPresent(it -> assigned.put(column.index(), it)));
         }
         boolean hasValues = !assigned.isEmpty();
         boolean periodsAcross = assigned.containsValue(PERIOD_VALUES.name());
         boolean indicatorsAcross = assigned.values().stream().anyMatch(indicators::knows);
-        Stream.of(SOURCE, FIRM, TAX_ID, UNIT).forEach(field -> assign(first(it -> field.name().equals(it.named())), field));
+        Stream.of(SOURCE, FIRM, TAX_ID, UNIT)
+                .forEach(field -> assign(first(it -> field.name().equals(it.named())), field));
         assign(periodsAcross ? restOfPeriod(periods) : dateColumns(), DAY);
         if (!indicatorsAcross) {
             assign(indicatorColumn(periodsAcross), INDICATOR);
@@ -123,12 +146,17 @@ final class ColumnProposal {
         if (!hasValues) {
             assign(valueCandidates(), VALUE);
         }
-        return columns.stream().<@Nullable String>map(it -> assigned.get(it.index())).toList();
+        return columns.stream()
+                .<@Nullable String>map(it -> assigned.get(it.index()))
+                .toList();
     }
 
     private Column find(String name) {
         List<Column> byHeading = free(it -> PlainName.of(it.heading()).equals(PlainName.of(name)));
-        return Stream.of(free(it -> it.heading().equals(name)), free(it -> Sheet.letter(it.index()).equalsIgnoreCase(name)), byHeading)
+        return Stream.of(
+                        free(it -> it.heading().equals(name)),
+                        free(it -> Sheet.letter(it.index()).equalsIgnoreCase(name)),
+                        byHeading)
                 .filter(it -> it.size() == 1)
                 .map(it -> it.get(0))
                 .findFirst()
@@ -136,7 +164,9 @@ final class ColumnProposal {
     }
 
     private Optional<String> indicatorKey(Column column) {
-        return Stream.concat(Stream.of(column.heading()), sheet.headingParts(column.index()).stream().map(Cell::text))
+        return Stream.concat(
+                        Stream.of(column.heading()),
+                        sheet.headingParts(column.index()).stream().map(Cell::text))
                 .flatMap(it -> indicators.find(it).stream())
                 .map(it -> it.id().toString())
                 .findFirst();
@@ -145,17 +175,23 @@ final class ColumnProposal {
     /** Without known headings, the default order applies unless the cells contradict it. */
     private boolean hasDefaultOrder() {
         int source = MeasurementField.DEFAULT_ORDER.indexOf(SOURCE);
-        if (columns.size() < source || !columns.stream().allMatch(it -> it.isUnknown() && indicatorKey(it).isEmpty())) {
+        if (columns.size() < source
+                || !columns.stream()
+                        .allMatch(it -> it.isUnknown() && indicatorKey(it).isEmpty())) {
             return false;
         }
         boolean startsWithName = !columns.get(0).isNumeric() && !columns.get(0).hasDates();
         boolean secondValue = columns.size() > source && columns.get(source).isNumeric();
-        boolean dateAndValue = columns.get(1).mostly(DateColumn::isDate) && columns.get(2).isNumeric();
+        boolean dateAndValue =
+                columns.get(1).mostly(DateColumn::isDate) && columns.get(2).isNumeric();
         if (sheet.headingRow() == 0) {
             return startsWithName && (dateAndValue || !secondValue);
         }
         // A first column with gaps may hold remarks instead of names.
-        return startsWithName && dateAndValue && !secondValue && sheet.column(0).stream().noneMatch(Cell::blank);
+        return startsWithName
+                && dateAndValue
+                && !secondValue
+                && sheet.column(0).stream().noneMatch(Cell::blank);
     }
 
     /** Months across need a year in each row, and years across may have a month in each row. */
@@ -163,26 +199,35 @@ final class ColumnProposal {
         if (periods.stream().anyMatch(it -> PeriodParts.isPartOfYear(it.period()))) {
             return or(first(it -> it.isNamed(DAY) && !it.hasDates()), first(it -> it.isUnknown() && it.hasYears()));
         }
-        return periods.stream().allMatch(it -> PeriodParts.isYear(it.period())) ? free(this::hasPartsOfYear) : List.of();
+        return periods.stream().allMatch(it -> PeriodParts.isYear(it.period()))
+                ? free(this::hasPartsOfYear)
+                : List.of();
     }
 
     private boolean hasPartsOfYear(Column column) {
         return column.mostly(PeriodParts::isPartOfYear)
-                || headings.suggestsDate(column.heading()) && column.mostly(it -> SMALL_NUMBER.matcher(it.text()).matches());
+                || headings.suggestsDate(column.heading())
+                        && column.mostly(it -> SMALL_NUMBER.matcher(it.text()).matches());
     }
 
     /** One column of dates, or the columns of year, month and day: whichever distinguishes more rows. */
     private List<Column> dateColumns() {
         List<Column> dates = first(it -> it.isNamed(DAY) && it.hasDates());
         List<Column> parts = free(it -> hasPartsOfYear(it)
-                || it.isNamed(DAY) && !it.hasDates() && it.mostly(cell -> !WHOLE_YEAR.matcher(cell.text()).matches()));
+                || it.isNamed(DAY)
+                        && !it.hasDates()
+                        && it.mostly(cell -> !WHOLE_YEAR.matcher(cell.text()).matches()));
         List<Column> unnamedDates = first(it -> it.isUnknown() && it.hasDates() && !it.isNumeric());
         if (dates.isEmpty() && parts.isEmpty()) {
             return or(unnamedDates, first(it -> it.isUnknown() && it.mostly(DateColumn::isDate)));
         }
         if (parts.stream().allMatch(this::hasPartsOfYear)) {
             List<Column> year = first(it -> it.isUnknown() && it.hasYears());
-            return or(dates, or(unnamedDates, Stream.concat(year.stream(), parts.stream()).toList()));
+            return or(
+                    dates,
+                    or(
+                            unnamedDates,
+                            Stream.concat(year.stream(), parts.stream()).toList()));
         }
         if (dates.isEmpty()) {
             return distinctRows(unnamedDates) > distinctRows(parts) && parts.size() == 1 ? unnamedDates : parts;
@@ -202,7 +247,8 @@ final class ColumnProposal {
         Predicate<Column> hasNames = column -> column.sample().stream().anyMatch(it -> indicators.knows(it.text()));
         List<Column> known = or(first(hasNames.and(it -> it.isNamed(INDICATOR))), first(hasNames));
         List<Column> named = first(it -> it.isNamed(INDICATOR));
-        boolean seriesPerRow = periodsAcross && Stream.of(DAY, FIRM, TAX_ID).noneMatch(it -> assigned.containsValue(it.name()));
+        boolean seriesPerRow =
+                periodsAcross && Stream.of(DAY, FIRM, TAX_ID).noneMatch(it -> assigned.containsValue(it.name()));
         if (!known.isEmpty() || !seriesPerRow || distinctRows(named) > 1) {
             return or(known, named);
         }
@@ -214,20 +260,29 @@ final class ColumnProposal {
     private List<Column> groupColumn() {
         boolean firms = assigned.containsValue(FIRM.name()) || assigned.containsValue(TAX_ID.name());
         return or(
-                first(it -> it.named() == null && it.sample().stream().map(Cell::text).anyMatch(headings::excludesRow)),
+                first(it -> it.named() == null
+                        && it.sample().stream().map(Cell::text).anyMatch(headings::excludesRow)),
                 first(it -> !firms && it.isNamed(GROUP)));
     }
 
     /** If several columns could be the value, all are proposed, and the user has to choose. */
     private List<Column> valueCandidates() {
         List<Column> candidates = free(it -> it.isNamed(VALUE)
-                || it.isUnknown() && (headings.suggestsValue(it.heading()) ? it.isNumeric() || it.sample().isEmpty() : it.isNumeric() && !it.countsRows()));
-        List<Column> likely = candidates.stream().filter(it -> headings.suggestsValue(it.heading())).toList();
+                || it.isUnknown()
+                        && (headings.suggestsValue(it.heading())
+                                ? it.isNumeric() || it.sample().isEmpty()
+                                : it.isNumeric() && !it.countsRows()));
+        List<Column> likely = candidates.stream()
+                .filter(it -> headings.suggestsValue(it.heading()))
+                .toList();
         return likely.size() == 1 && likely.get(0).isNamed(VALUE) ? likely : candidates;
     }
 
     private List<Column> free(Predicate<Column> test) {
-        return columns.stream().filter(it -> !assigned.containsKey(it.index())).filter(test).toList();
+        return columns.stream()
+                .filter(it -> !assigned.containsKey(it.index()))
+                .filter(test)
+                .toList();
     }
 
     private List<Column> first(Predicate<Column> test) {

@@ -38,7 +38,11 @@ final class Findings {
         List<Remark> remarks = new ArrayList<>();
         rows.forEach((kind, found) -> {
             List<Integer> distinct = found.stream().distinct().sorted().toList();
-            Message text = Message.of(distinct.size() == 1 ? "measurement.import.warning" : "measurement.import.warning.rows", Message.of("measurement.import.warning." + kind), found.size(), RowRanges.of(found));
+            Message text = Message.of(
+                    distinct.size() == 1 ? "measurement.import.warning" : "measurement.import.warning.rows",
+                    Message.of("measurement.import.warning." + kind),
+                    found.size(),
+                    RowRanges.of(found));
             remarks.add(Remark.of(kind.name(), text).inRows(distinct));
         });
         return remarks;

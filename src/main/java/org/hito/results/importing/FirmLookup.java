@@ -16,10 +16,17 @@ final class FirmLookup {
     private final Map<String, Organisation> byName = new HashMap<>();
 
     FirmLookup(List<SheetValue> values, RegisterBatch register) {
-        List<ValueCell> cells = values.stream().map(SheetValue::cell).filter(ValueCell::isOfFirm).toList();
+        List<ValueCell> cells = values.stream()
+                .map(SheetValue::cell)
+                .filter(ValueCell::isOfFirm)
+                .toList();
         if (!cells.isEmpty()) {
-            byTaxId.putAll(register.numbered(cells.stream().flatMap(it -> taxId(it).stream()).distinct().toList()));
-            register.named(cells.stream().map(it -> PlainName.of(it.firm())).distinct().toList())
+            byTaxId.putAll(register.numbered(
+                    cells.stream().flatMap(it -> taxId(it).stream()).distinct().toList()));
+            register.named(cells.stream()
+                            .map(it -> PlainName.of(it.firm()))
+                            .distinct()
+                            .toList())
                     .forEach(it -> byName.putIfAbsent(PlainName.of(it.name()), it));
         }
     }
@@ -30,6 +37,7 @@ final class FirmLookup {
     }
 
     private static Optional<String> taxId(ValueCell cell) {
-        return TaxId.read(cell.taxId()).or(() -> TaxId.read(cell.firm())).map(it -> it.taxId().digits());
+        return TaxId.read(cell.taxId()).or(() -> TaxId.read(cell.firm())).map(it -> it.taxId()
+                .digits());
     }
 }

@@ -19,14 +19,16 @@ final class IndicatorNames {
     IndicatorNames(List<Indicator> all) {
         this.all = all;
         for (Indicator indicator : all) {
-            List<String> names = List.of(indicator.name(), withUnit(indicator), indicator.id().toString());
+            List<String> names = List.of(
+                    indicator.name(), withUnit(indicator), indicator.id().toString());
             index(exact, names.stream().map(IndicatorNames::lowerCase), indicator);
             index(plain, names.stream().map(PlainName::of), indicator);
         }
     }
 
     private static void index(Map<String, List<Indicator>> index, Stream<String> keys, Indicator indicator) {
-        keys.filter(it -> !it.isEmpty()).distinct().forEach(key -> index.computeIfAbsent(key, it -> new ArrayList<>()).add(indicator));
+        keys.filter(it -> !it.isEmpty()).distinct().forEach(key -> index.computeIfAbsent(key, it -> new ArrayList<>())
+                .add(indicator));
     }
 
     List<Indicator> all() {

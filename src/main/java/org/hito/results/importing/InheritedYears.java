@@ -25,7 +25,9 @@ final class InheritedYears {
     boolean isDoubtful(ValueCell cell, LocalDate day) {
         List<String> series = List.of(cell.series(), cell.group(), cell.firm(), cell.taxId());
         Run before = runs.get(series);
-        Run run = before != null && cell.period().copy() && before.last().getYear() == day.getYear() ? before.next(day) : new Run(day, 0, false);
+        Run run = before != null && cell.period().copy() && before.last().getYear() == day.getYear()
+                ? before.next(day)
+                : new Run(day, 0, false);
         runs.put(series, run);
         return run.wrapped();
     }

@@ -57,17 +57,29 @@ class MeasurementCheck {
         Stream<Measurement> known = mapping.sheet().sheet().header().contains("recorded_at")
                 ? measurements.history(initiative).stream()
                 : stored.values().stream().flatMap(List::stream);
-        Map<Slot, List<Measurement>> bySlot = known.collect(Collectors.groupingBy(it -> new Slot(it.indicator(), it.on())));
+        Map<Slot, List<Measurement>> bySlot =
+                known.collect(Collectors.groupingBy(it -> new Slot(it.indicator(), it.on())));
         Findings findings = new Findings();
         List<CheckedValue> values = SeriesCheck.of(
-                table.values().stream().map(it -> check(it, firms.find(it.cell()), schema.indicators(), bySlot)).toList(), stored, findings);
+                table.values().stream()
+                        .map(it -> check(it, firms.find(it.cell()), schema.indicators(), bySlot))
+                        .toList(),
+                stored,
+                findings);
         if (values.stream().anyMatch(it -> it.firm() != null)) {
-            table.values().stream().filter(it -> !it.cell().isOfFirm()).forEach(it -> findings.add(Findings.Kind.WITHOUT_FIRM, it.row()));
+            table.values().stream()
+                    .filter(it -> !it.cell().isOfFirm())
+                    .forEach(it -> findings.add(Findings.Kind.WITHOUT_FIRM, it.row()));
         }
-        return new MeasurementPreview(mapping, values, Stream.concat(findings.remarks().stream(), table.remarks().stream()).toList());
+        return new MeasurementPreview(
+                mapping,
+                values,
+                Stream.concat(findings.remarks().stream(), table.remarks().stream())
+                        .toList());
     }
 
-    private CheckedValue check(SheetValue read, @Nullable Organisation firm, IndicatorNames names, Map<Slot, List<Measurement>> stored) {
+    private CheckedValue check(
+            SheetValue read, @Nullable Organisation firm, IndicatorNames names, Map<Slot, List<Measurement>> stored) {
         List<FieldError> errors = cellErrors(read, firm, names);
         if (!errors.isEmpty()) {
             return new CheckedValue(read, firm, null, null, CheckedValue.Outcome.INVALID, false, errors);
@@ -81,13 +93,15 @@ class MeasurementCheck {
                 List.of(),
                 null);
         // Nobody may read the stored value of a single firm, so it is not compared either.
-        List<Measurement> sameDay = firm == null ? stored.getOrDefault(new Slot(indicator.id(), form.day()), List.of()) : List.of();
+        List<Measurement> sameDay =
+                firm == null ? stored.getOrDefault(new Slot(indicator.id(), form.day()), List.of()) : List.of();
         List<Measurement> equal = sameDay.stream()
                 .filter(it -> it.value().compareTo(form.value()) == 0)
                 .filter(it -> source.isEmpty() || PlainName.of(it.source()).equals(PlainName.of(source)))
                 .toList();
         if (!equal.isEmpty()) {
-            return new CheckedValue(read, firm, form, running(indicator, equal), CheckedValue.Outcome.UNCHANGED, false, List.of());
+            return new CheckedValue(
+                    read, firm, form, running(indicator, equal), CheckedValue.Outcome.UNCHANGED, false, List.of());
         }
         List<FieldError> dayErrors = dayErrors(indicator, form, firm != null);
         CheckedValue.Outcome outcome = dayErrors.isEmpty() ? CheckedValue.Outcome.READY : CheckedValue.Outcome.INVALID;
@@ -95,7 +109,11 @@ class MeasurementCheck {
     }
 
     private static @Nullable BigDecimal running(Indicator indicator, List<Measurement> stored) {
-        return stored.stream().filter(it -> it.series() == indicator.running().number()).map(Measurement::value).findFirst().orElse(null);
+        return stored.stream()
+                .filter(it -> it.series() == indicator.running().number())
+                .map(Measurement::value)
+                .findFirst()
+                .orElse(null);
     }
 
     /** The value of a firm may be older than the baseline. Each error names the day, because a row can have several. */
@@ -105,7 +123,13 @@ class MeasurementCheck {
                 .map(it -> new FieldError(
                         it.field(),
                         it.code(),
-                        Map.of("kind", "measured-day", "limit", it.args().getOrDefault("limit", ""), "actual", form.day().toString())))
+                        Map.of(
+                                "kind",
+                                "measured-day",
+                                "limit",
+                                it.args().getOrDefault("limit", ""),
+                                "actual",
+                                form.day().toString())))
                 .toList();
     }
 
@@ -113,9 +137,17 @@ class MeasurementCheck {
         ValueCell cell = read.cell();
         List<FieldError> errors = new ArrayList<>();
         if (read.indicator() == null) {
-            errors.add(new FieldError("indicator", "option", names.knows(cell.series())
-                    ? Map.of("kind", "namesakes", "limit", IndicatorNames.withUnit(names.matching(cell.series()).get(0)))
-                    : Map.of("kind", cell.series().isEmpty() ? "unnamed-series" : "measured")));
+            errors.add(new FieldError(
+                    "indicator",
+                    "option",
+                    names.knows(cell.series())
+                            ? Map.of(
+                                    "kind",
+                                    "namesakes",
+                                    "limit",
+                                    IndicatorNames.withUnit(
+                                            names.matching(cell.series()).get(0)))
+                            : Map.of("kind", cell.series().isEmpty() ? "unnamed-series" : "measured")));
         }
         if (cell.isOfFirm() && (firm == null || firm.kind() != ActorKind.FIRM)) {
             errors.add(new FieldError("firm", "option", Map.of("kind", "firm-unknown")));
@@ -136,14 +168,26 @@ class MeasurementCheck {
             errors.add(new FieldError("value", "type", Map.of("kind", "value-too-large", "limit", MAX_VALUE)));
         }
         if (cell.source().length() > MAX_SOURCE) {
-            errors.add(new FieldError("source", "maxLength", Map.of("limit", MAX_SOURCE, "actual", cell.source().length())));
+            errors.add(new FieldError(
+                    "source",
+                    "maxLength",
+                    Map.of("limit", MAX_SOURCE, "actual", cell.source().length())));
         }
         return errors;
     }
 
     private FieldError unreadable(String field, Cell cell, @Nullable ValueError error) {
-        return new FieldError(field, "type", error == null
-                ? Map.of("kind", "missing-" + field)
-                : Map.of("kind", "measured-cell", "cause", error.name(), "actual", Message.of(error.key(), cell.text()).in(texts)));
+        return new FieldError(
+                field,
+                "type",
+                error == null
+                        ? Map.of("kind", "missing-" + field)
+                        : Map.of(
+                                "kind",
+                                "measured-cell",
+                                "cause",
+                                error.name(),
+                                "actual",
+                                Message.of(error.key(), cell.text()).in(texts)));
     }
 }

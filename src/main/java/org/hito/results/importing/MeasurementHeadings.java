@@ -48,7 +48,9 @@ final class MeasurementHeadings {
     }
 
     private static Pattern words(MessageSource texts, String key) {
-        return Pattern.compile(Vocabulary.words(texts, key).stream().map(MeasurementHeadings::plain).collect(Collectors.joining("|", "\\b(?:", ")\\b")));
+        return Pattern.compile(Vocabulary.words(texts, key).stream()
+                .map(MeasurementHeadings::plain)
+                .collect(Collectors.joining("|", "\\b(?:", ")\\b")));
     }
 
     private static String plain(String heading) {
@@ -68,13 +70,16 @@ final class MeasurementHeadings {
     }
 
     boolean suggestsValue(String heading) {
-        return fields.find(heading) == VALUE || valueWords.matcher(plain(heading)).find();
+        return fields.find(heading) == VALUE
+                || valueWords.matcher(plain(heading)).find();
     }
 
     /** Whether the heading names numbers that are not measurements: a baseline, a target, a variation, a code or a row number. */
     boolean isExcluded(String heading) {
         String plain = plain(heading);
-        return !indicators.knows(heading) && (excludedWords.matcher(plain).find() || rowNumbers.matcher(plain).matches());
+        return !indicators.knows(heading)
+                && (excludedWords.matcher(plain).find()
+                        || rowNumbers.matcher(plain).matches());
     }
 
     /** Whether a cell marks its row as a target, a baseline or the like. */
@@ -86,8 +91,14 @@ final class MeasurementHeadings {
     Period period(List<Cell> heading) {
         List<Cell> parts = heading.stream().flatMap(this::splitOffYear).toList();
         return new Period(
-                PeriodParts.ofHeading(parts.stream().filter(it -> isPeriod(it) || !isCaption(it.text())).toList()),
-                parts.stream().map(Cell::text).filter(indicators::knows).findFirst().orElse(""),
+                PeriodParts.ofHeading(parts.stream()
+                        .filter(it -> isPeriod(it) || !isCaption(it.text()))
+                        .toList()),
+                parts.stream()
+                        .map(Cell::text)
+                        .filter(indicators::knows)
+                        .findFirst()
+                        .orElse(""),
                 parts.stream()
                         .filter(it -> !isPeriod(it) && !NumberColumn.isNumber(it) && !indicators.knows(it.text()))
                         .map(Cell::text)
@@ -102,7 +113,9 @@ final class MeasurementHeadings {
     }
 
     private boolean isCaption(String text) {
-        return indicators.knows(text) || fields.find(text) == VALUE || valueWords.matcher(plain(text)).matches();
+        return indicators.knows(text)
+                || fields.find(text) == VALUE
+                || valueWords.matcher(plain(text)).matches();
     }
 
     static boolean isPeriod(Cell cell) {
@@ -111,14 +124,20 @@ final class MeasurementHeadings {
 
     /** How much a row looks like headings; 0 for a title or for data. */
     int score(List<String> row) {
-        List<Cell> cells = row.stream().distinct().map(Cell::of).filter(it -> !it.blank()).toList();
+        List<Cell> cells =
+                row.stream().distinct().map(Cell::of).filter(it -> !it.blank()).toList();
         if (cells.size() < 2 || cells.stream().anyMatch(it -> NumberColumn.isNumber(it) && !DateColumn.isDate(it))) {
             return 0;
         }
-        int named = (int) cells.stream().filter(it -> indicators.knows(it.text())).count();
-        List<Cell> periods = cells.stream().filter(MeasurementHeadings::isPeriod).toList();
+        int named =
+                (int) cells.stream().filter(it -> indicators.knows(it.text())).count();
+        List<Cell> periods =
+                cells.stream().filter(MeasurementHeadings::isPeriod).toList();
         // "Fuente" also begins titles and footnotes
-        int words = (int) cells.stream().map(it -> fields.find(it.text())).filter(it -> it != null && it != SOURCE).count();
+        int words = (int) cells.stream()
+                .map(it -> fields.find(it.text()))
+                .filter(it -> it != null && it != SOURCE)
+                .count();
         if (periods.isEmpty()) {
             if (words > 0 || named > 1) {
                 return WORD_SCORE * words + named;
@@ -138,6 +157,10 @@ final class MeasurementHeadings {
             return false;
         }
         long years = periods.stream().filter(PeriodParts::isYear).count();
-        return years == periods.size() || periods.stream().filter(it -> !PeriodParts.isYear(it) && !NumberColumn.isNumber(it)).count() > 1;
+        return years == periods.size()
+                || periods.stream()
+                                .filter(it -> !PeriodParts.isYear(it) && !NumberColumn.isNumber(it))
+                                .count()
+                        > 1;
     }
 }

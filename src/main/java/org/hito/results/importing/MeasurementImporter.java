@@ -33,7 +33,13 @@ public class MeasurementImporter implements Importer {
     private final InputChecks checks;
     private final MessageSource texts;
 
-    MeasurementImporter(Imports imports, Indicators indicators, MeasurementCheck check, TeamAccess access, InputChecks checks, MessageSource texts) {
+    MeasurementImporter(
+            Imports imports,
+            Indicators indicators,
+            MeasurementCheck check,
+            TeamAccess access,
+            InputChecks checks,
+            MessageSource texts) {
         this.imports = imports;
         this.indicators = indicators;
         this.check = check;
@@ -85,13 +91,17 @@ public class MeasurementImporter implements Importer {
     }
 
     public MeasurementPreview readText(UUID initiative, @Nullable String text, Answers answers) {
-        return withValues(initiative, imports.read(this, initiative, List.of(UploadedFile.pasted(Objects.requireNonNullElse(text, ""))), answers));
+        return withValues(
+                initiative,
+                imports.read(
+                        this, initiative, List.of(UploadedFile.pasted(Objects.requireNonNullElse(text, ""))), answers));
     }
 
     private MeasurementPreview withValues(UUID initiative, Mapping mapping) {
         MeasurementPreview preview = check.preview(initiative, mapping);
         if (preview.values().isEmpty()) {
-            checks.reject(RecordLines.NAME, List.of(new FieldError("lines", "required", Map.of("kind", "measurements"))));
+            checks.reject(
+                    RecordLines.NAME, List.of(new FieldError("lines", "required", Map.of("kind", "measurements"))));
         }
         return preview;
     }

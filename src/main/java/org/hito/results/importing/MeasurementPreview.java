@@ -36,48 +36,70 @@ public record MeasurementPreview(Mapping mapping, List<CheckedValue> values, Lis
     }
 
     public List<SheetValue> invalid() {
-        return values.stream().filter(CheckedValue::invalid).map(CheckedValue::read).toList();
+        return values.stream()
+                .filter(CheckedValue::invalid)
+                .map(CheckedValue::read)
+                .toList();
     }
 
     /** Every warning for the API, which has no step that shows the columns. */
     public List<ImportWarning> warnings(MessageSource texts) {
         Stream<Remark> problems = mapping.problems().stream().map(it -> Remark.of("COLUMNS_UNCLEAR", it));
-        return Stream.of(problems, valueColumn(), mapping.remarks().stream(), remarks.stream()).flatMap(it -> it).map(it -> it.in(texts)).toList();
+        return Stream.of(problems, valueColumn(), mapping.remarks().stream(), remarks.stream())
+                .flatMap(it -> it)
+                .map(it -> it.in(texts))
+                .toList();
     }
 
     /** What was assumed or not recorded. An outlier is only a hint for the preview. */
     List<ImportWarning> warningsAfterRecording(MessageSource texts) {
-        return warnings(texts).stream().filter(it -> !it.code().equals(Findings.Kind.OUTLIER.name())).toList();
+        return warnings(texts).stream()
+                .filter(it -> !it.code().equals(Findings.Kind.OUTLIER.name()))
+                .toList();
     }
 
     private Stream<Remark> valueColumn() {
         MappedSheet sheet = mapping.sheet();
         List<Integer> columns = ValueCells.valueColumns(sheet);
         if (ValueCells.isValueColumnOpen(sheet)) {
-            List<String> letters = (columns.isEmpty() ? sheet.unusedColumns() : columns).stream().map(Sheet::letter).toList();
+            List<String> letters = (columns.isEmpty() ? sheet.unusedColumns() : columns)
+                    .stream().map(Sheet::letter).toList();
             return Stream.of(new Remark(
-                    "QUESTION_OPEN", Message.of("form.error.type.value-column"), null, letters, List.of(), MeasurementSchema.VALUE_COLUMN_ANSWER, letters));
+                    "QUESTION_OPEN",
+                    Message.of("form.error.type.value-column"),
+                    null,
+                    letters,
+                    List.of(),
+                    MeasurementSchema.VALUE_COLUMN_ANSWER,
+                    letters));
         }
         String heading = sheet.heading(VALUE.name());
-        boolean obvious = heading.isEmpty() || sheet.unusedColumns().isEmpty() && sheet.target().headings().find(heading) != null;
+        boolean obvious = heading.isEmpty()
+                || sheet.unusedColumns().isEmpty() && sheet.target().headings().find(heading) != null;
         return obvious
                 ? Stream.empty()
-                : Stream.of(Remark.of("VALUE_COLUMN", Message.of("measurement.import.value-column", sheet.names(columns))).inColumns(columns));
+                : Stream.of(
+                        Remark.of("VALUE_COLUMN", Message.of("measurement.import.value-column", sheet.names(columns)))
+                                .inColumns(columns));
     }
 
     /** Errors that differ only in the cell form one group, under the message of the first. */
     public List<ProblemGroup> problems(MessageSource texts, Locale locale) {
         Map<FieldError, String> messages = new HashMap<>();
-        return ProblemGroup.of(values.stream().flatMap(value -> value.errors().stream().map(error -> {
-            Map<String, Object> general = new HashMap<>(error.args());
-            general.remove("actual");
-            MeasurementField field = MeasurementField.valueOf(error.field().toUpperCase(Locale.ROOT));
-            return new ProblemGroup.Occurrence(
-                    value.read().row(),
-                    Message.of(field).in(texts),
-                    messages.computeIfAbsent(new FieldError(error.field(), error.code(), general), it -> error.message(texts, locale)),
-                    example(value.read().cell(), field));
-        })));
+        return ProblemGroup.of(
+                values.stream().flatMap(value -> value.errors().stream().map(error -> {
+                    Map<String, Object> general = new HashMap<>(error.args());
+                    general.remove("actual");
+                    MeasurementField field =
+                            MeasurementField.valueOf(error.field().toUpperCase(Locale.ROOT));
+                    return new ProblemGroup.Occurrence(
+                            value.read().row(),
+                            Message.of(field).in(texts),
+                            messages.computeIfAbsent(
+                                    new FieldError(error.field(), error.code(), general),
+                                    it -> error.message(texts, locale)),
+                            example(value.read().cell(), field));
+                })));
     }
 
     private static String example(ValueCell cell, MeasurementField field) {

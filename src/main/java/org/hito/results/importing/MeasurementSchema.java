@@ -45,11 +45,14 @@ public final class MeasurementSchema implements ImportSchema {
         headings = new MeasurementHeadings(texts, indicators);
         Stream<ImportField> perIndicator = known.stream()
                 .map(it -> ImportField.of(
-                        it.id().toString(), Message.of("measurement.import.values-of", indicators.uniqueName(it)), ImportField.Type.NUMBER));
+                        it.id().toString(),
+                        Message.of("measurement.import.values-of", indicators.uniqueName(it)),
+                        ImportField.Type.NUMBER));
         target = new ImportTarget(
                 MeasurementImporter.NAME,
                 Message.of("export.list.measurements"),
-                Stream.concat(Stream.of(MeasurementField.values()).map(MeasurementField::field), perIndicator).toList(),
+                Stream.concat(Stream.of(MeasurementField.values()).map(MeasurementField::field), perIndicator)
+                        .toList(),
                 headings.vocabulary());
     }
 
@@ -84,13 +87,16 @@ public final class MeasurementSchema implements ImportSchema {
             return false;
         }
         return sheet.lines().isEmpty()
-                || sheet.headingRows().stream().flatMap(Sheet.Line::typedCells).anyMatch(it -> DateColumn.isDate(it) || NumberColumn.isNumber(it));
+                || sheet.headingRows().stream()
+                        .flatMap(Sheet.Line::typedCells)
+                        .anyMatch(it -> DateColumn.isDate(it) || NumberColumn.isNumber(it));
     }
 
     /** Restores the rows that the reader took for totals, but that name an indicator such as "Total de empresas". */
     private Sheet withIndicatorTotals(Sheet sheet, Workbook workbook) {
         Predicate<LeftOut> measured = it -> it.kind() == LeftOut.Kind.TOTAL && indicators.knows(it.words());
-        Set<Integer> rows = sheet.left().stream().filter(measured).map(LeftOut::line).collect(Collectors.toSet());
+        Set<Integer> rows =
+                sheet.left().stream().filter(measured).map(LeftOut::line).collect(Collectors.toSet());
         Stream<Sheet.Line> restored = workbook.grids().stream()
                 .filter(it -> it.name().equals(sheet.name()))
                 .flatMap(it -> it.rows().stream())
@@ -99,7 +105,9 @@ public final class MeasurementSchema implements ImportSchema {
                 sheet.name(),
                 sheet.header(),
                 sheet.headingRows(),
-                Stream.concat(sheet.lines().stream(), restored).sorted(Comparator.comparingInt(Sheet.Line::number)).toList(),
+                Stream.concat(sheet.lines().stream(), restored)
+                        .sorted(Comparator.comparingInt(Sheet.Line::number))
+                        .toList(),
                 sheet.left().stream().filter(measured.negate()).toList());
     }
 

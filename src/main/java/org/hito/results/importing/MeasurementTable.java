@@ -33,7 +33,9 @@ public final class MeasurementTable {
     MeasurementTable(MappedSheet mapped, MeasurementHeadings headings, IndicatorNames indicators) {
         this.mapped = mapped;
         List<ValueCell> cells = new ValueCells(mapped, headings, findings).read();
-        List<Integer> dateColumns = Stream.of(DAY, PERIOD_VALUES).flatMap(it -> mapped.columns(it.name()).stream()).toList();
+        List<Integer> dateColumns = Stream.of(DAY, PERIOD_VALUES)
+                .flatMap(it -> mapped.columns(it.name()).stream())
+                .toList();
         DateColumn dates = mapped.dates(dateColumns, mapped.heading(DAY.name()), allPeriods(cells, headings));
         SeriesChoice series = new SeriesChoice(cells, indicators, mapped.answers());
         questions.addAll(series.questions());
@@ -47,7 +49,10 @@ public final class MeasurementTable {
             } else {
                 Reading<DateRange> day = days.computeIfAbsent(cell.period(), dates::read);
                 DateRange range = day.value();
-                add(cell, series.indicator(cell), range != null && years.isDoubtful(cell, range.last()) ? dates.read(Cell.EMPTY) : day);
+                add(
+                        cell,
+                        series.indicator(cell),
+                        range != null && years.isDoubtful(cell, range.last()) ? dates.read(Cell.EMPTY) : day);
             }
         }
     }
@@ -57,7 +62,9 @@ public final class MeasurementTable {
         return Stream.of(
                         cells.stream().map(ValueCell::period),
                         mapped.columns(DAY.name()).stream().flatMap(it -> mapped.sheet().column(it).stream()),
-                        mapped.columns(PERIOD_VALUES.name()).stream().map(it -> headings.period(mapped.sheet().headingParts(it)).period()))
+                        mapped.columns(PERIOD_VALUES.name()).stream()
+                                .map(it -> headings.period(mapped.sheet().headingParts(it))
+                                        .period()))
                 .flatMap(it -> it)
                 .distinct()
                 .toList();
@@ -65,8 +72,11 @@ public final class MeasurementTable {
 
     private void add(ValueCell cell, @Nullable Indicator indicator, Reading<DateRange> day) {
         Integer column = cell.column();
-        String field = column == null ? VALUE.name() : Objects.requireNonNull(mapped.field(column)).key();
-        Reading<BigDecimal> amount = mapped.numbers(field).read(cell.amount().copy() ? Cell.EMPTY : cell.amount(), indicator == null ? "" : indicator.unit());
+        String field = column == null
+                ? VALUE.name()
+                : Objects.requireNonNull(mapped.field(column)).key();
+        Reading<BigDecimal> amount = mapped.numbers(field)
+                .read(cell.amount().copy() ? Cell.EMPTY : cell.amount(), indicator == null ? "" : indicator.unit());
         values.add(new SheetValue(cell, indicator, day, amount));
         if (amount.rounded()) {
             findings.add(Findings.Kind.ROUNDED, cell.row());
@@ -74,13 +84,17 @@ public final class MeasurementTable {
         if (amount.marked() || day.marked()) {
             findings.add(Findings.Kind.MARKED, cell.row());
         }
-        if (indicator != null && (!isSameUnit(cell.unit(), indicator.unit()) || TypedQuantity.hasOtherSymbol(cell.amount().text(), indicator.unit()))) {
+        if (indicator != null
+                && (!isSameUnit(cell.unit(), indicator.unit())
+                        || TypedQuantity.hasOtherSymbol(cell.amount().text(), indicator.unit()))) {
             findings.add(Findings.Kind.OTHER_UNIT, cell.row());
         }
     }
 
     private static boolean isSameUnit(String written, String unit) {
-        return written.isEmpty() || written.equals(unit) || TypedQuantity.powerOfTen("", written, unit).equals(Optional.of(0));
+        return written.isEmpty()
+                || written.equals(unit)
+                || TypedQuantity.powerOfTen("", written, unit).equals(Optional.of(0));
     }
 
     /** In the order of the file, row by row. */

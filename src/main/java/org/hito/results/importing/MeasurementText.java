@@ -28,8 +28,12 @@ public final class MeasurementText {
     /** Keeps a cell invalid that might be readable in the new text, such as one that contradicted its column. */
     private static final String DOUBT = "?";
 
-    private static final Set<ValueError> NEVER_READABLE =
-            EnumSet.of(ValueError.NOT_A_NUMBER, ValueError.NOT_A_DATE, ValueError.MISSING_YEAR, ValueError.INCOMPLETE_PERIOD, ValueError.SPREADSHEET_ERROR);
+    private static final Set<ValueError> NEVER_READABLE = EnumSet.of(
+            ValueError.NOT_A_NUMBER,
+            ValueError.NOT_A_DATE,
+            ValueError.MISSING_YEAR,
+            ValueError.INCOMPLETE_PERIOD,
+            ValueError.SPREADSHEET_ERROR);
 
     /** @param lines the line of each value, counted from 1 */
     public record Numbered(String text, List<Integer> lines) {}
@@ -41,11 +45,14 @@ public final class MeasurementText {
     public MeasurementText(Mapping mapping, MessageSource texts) {
         schema = (MeasurementSchema) mapping.schema();
         answers = mapping.answers();
-        headings = MeasurementField.DEFAULT_ORDER.stream().map(it -> Message.of(it).in(texts)).collect(Collectors.joining("\t"));
+        headings = MeasurementField.DEFAULT_ORDER.stream()
+                .map(it -> Message.of(it).in(texts))
+                .collect(Collectors.joining("\t"));
     }
 
     public String of(List<SheetValue> values) {
-        return Stream.concat(Stream.of(headings), values.stream().map(this::line)).collect(Collectors.joining("\n"));
+        return Stream.concat(Stream.of(headings), values.stream().map(this::line))
+                .collect(Collectors.joining("\n"));
     }
 
     /** Blank lines keep each value on its row of the file, as long as no row has several values. */
@@ -64,7 +71,9 @@ public final class MeasurementText {
 
     /** Whether a text, read with the same answers, has exactly these values. */
     boolean isEquivalent(Workbook text, List<SheetValue> values) {
-        return of(schema.read(Mapping.of(schema, List.of(text), answers).sheet()).values()).equals(of(values));
+        return of(schema.read(Mapping.of(schema, List.of(text), answers).sheet())
+                        .values())
+                .equals(of(values));
     }
 
     private String line(SheetValue value) {

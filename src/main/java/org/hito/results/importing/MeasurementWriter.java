@@ -29,7 +29,13 @@ class MeasurementWriter {
     private final Trail trail;
     private final Clock clock;
 
-    MeasurementWriter(RecordMeasurement record, FirmValues firms, ImportProgress progress, CurrentActor actor, Trail trail, Clock clock) {
+    MeasurementWriter(
+            RecordMeasurement record,
+            FirmValues firms,
+            ImportProgress progress,
+            CurrentActor actor,
+            Trail trail,
+            Clock clock) {
         this.record = record;
         this.firms = firms;
         this.progress = progress;
@@ -40,15 +46,24 @@ class MeasurementWriter {
 
     /** Indicators are locked in the order of their ids, so that concurrent imports cannot deadlock. */
     void write(List<CheckedValue> values) {
-        Map<UUID, List<CheckedValue>> byIndicator =
-                values.stream().collect(Collectors.groupingBy(it -> it.indicator().id(), TreeMap::new, Collectors.toList()));
+        Map<UUID, List<CheckedValue>> byIndicator = values.stream()
+                .collect(Collectors.groupingBy(it -> it.indicator().id(), TreeMap::new, Collectors.toList()));
         try (ImportProgress.Task task = progress.track("")) {
             task.expect(values.size());
             byIndicator.forEach((id, same) -> {
                 task.inBatches(
-                        same.stream().filter(it -> it.firm() == null).map(CheckedValue::measurement).toList(),
+                        same.stream()
+                                .filter(it -> it.firm() == null)
+                                .map(CheckedValue::measurement)
+                                .toList(),
                         batch -> record.recordAll(id, batch));
-                writeFirms(same.get(0).indicator(), same.stream().filter(it -> it.firm() != null).map(this::firmValue).toList(), task);
+                writeFirms(
+                        same.get(0).indicator(),
+                        same.stream()
+                                .filter(it -> it.firm() != null)
+                                .map(this::firmValue)
+                                .toList(),
+                        task);
             });
         }
     }
@@ -61,13 +76,20 @@ class MeasurementWriter {
         trail.record(TrailEntry.of(AuditStream.initiative(indicator.initiative()), "results.firms-measured")
                 .with("id", indicator.id().toString())
                 .with("indicator", indicator.name())
-                .with("count", (int) values.stream().map(FirmValue::organisation).distinct().count()));
+                .with("count", (int)
+                        values.stream().map(FirmValue::organisation).distinct().count()));
     }
 
     private FirmValue firmValue(CheckedValue value) {
         RecordMeasurementForm form = value.measurement();
         return new FirmValue(
-                UUID.randomUUID(), value.indicator().id(), Objects.requireNonNull(value.firm()).id(),
-                form.value(), form.day(), form.source().strip(), actor.person(), clock.instant());
+                UUID.randomUUID(),
+                value.indicator().id(),
+                Objects.requireNonNull(value.firm()).id(),
+                form.value(),
+                form.day(),
+                form.source().strip(),
+                actor.person(),
+                clock.instant());
     }
 }

@@ -39,7 +39,8 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.SentLin
             implements ExtraKeys {}
 
     /** @param recorded does not count values that were already stored or that the text repeats */
-    public record Recorded(int recorded, @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<ImportWarning> warnings) {}
+    public record Recorded(
+            int recorded, @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<ImportWarning> warnings) {}
 
     private final MeasurementImporter importer;
     private final MeasurementWriter writer;
@@ -47,7 +48,12 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.SentLin
     private final InputChecks checks;
     private final MessageSource texts;
 
-    RecordLines(MeasurementImporter importer, MeasurementWriter writer, TeamAccess access, InputChecks checks, MessageSource texts) {
+    RecordLines(
+            MeasurementImporter importer,
+            MeasurementWriter writer,
+            TeamAccess access,
+            InputChecks checks,
+            MessageSource texts) {
         this.importer = importer;
         this.writer = writer;
         this.access = access;
@@ -64,7 +70,12 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.SentLin
     public Recorded execute(TextImport subject, SentLines input, InputCheck check) {
         check.validate();
         MeasurementPreview preview = importer.readText(subject.initiative().id(), input.text(), subject.answers());
-        checks.reject(NAME, preview.values().stream().flatMap(RecordLines::errorsByLine).distinct().toList());
+        checks.reject(
+                NAME,
+                preview.values().stream()
+                        .flatMap(RecordLines::errorsByLine)
+                        .distinct()
+                        .toList());
         List<CheckedValue> ready = preview.ready();
         writer.write(ready);
         return new Recorded(ready.size(), preview.warningsAfterRecording(texts));
@@ -72,6 +83,7 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.SentLin
 
     private static Stream<FieldError> errorsByLine(CheckedValue value) {
         return value.errors().stream()
-                .map(it -> new FieldError("lines[%d].%s".formatted(value.read().row() - 1, it.field()), it.code(), it.args()));
+                .map(it -> new FieldError(
+                        "lines[%d].%s".formatted(value.read().row() - 1, it.field()), it.code(), it.args()));
     }
 }

@@ -45,7 +45,12 @@ public class RecordValidLines implements InputCommand<TextImport, RecordValidLin
     private final TeamAccess access;
     private final MessageSource texts;
 
-    RecordValidLines(MeasurementImporter importer, MeasurementWriter writer, SheetReader reader, TeamAccess access, MessageSource texts) {
+    RecordValidLines(
+            MeasurementImporter importer,
+            MeasurementWriter writer,
+            SheetReader reader,
+            TeamAccess access,
+            MessageSource texts) {
         this.importer = importer;
         this.writer = writer;
         this.reader = reader;
@@ -63,21 +68,32 @@ public class RecordValidLines implements InputCommand<TextImport, RecordValidLin
         check.validate();
         String text = Objects.requireNonNullElse(input.text(), "");
         MeasurementPreview preview = importer.readText(subject.initiative().id(), text, subject.answers());
-        Set<Integer> invalidRows = preview.invalid().stream().map(SheetValue::row).collect(Collectors.toSet());
-        List<CheckedValue> ready = preview.ready().stream().filter(it -> !invalidRows.contains(it.read().row())).toList();
+        Set<Integer> invalidRows =
+                preview.invalid().stream().map(SheetValue::row).collect(Collectors.toSet());
+        List<CheckedValue> ready = preview.ready().stream()
+                .filter(it -> !invalidRows.contains(it.read().row()))
+                .toList();
         writer.write(ready);
-        return new TakenIn(ready.size(), invalidRows.isEmpty() ? "" : remainder(text, preview, invalidRows), preview.warningsAfterRecording(texts));
+        return new TakenIn(
+                ready.size(),
+                invalidRows.isEmpty() ? "" : remainder(text, preview, invalidRows),
+                preview.warningsAfterRecording(texts));
     }
 
     /** The lines as they were sent, unless they would mean something else without the other lines. */
     private String remainder(String text, MeasurementPreview preview, Set<Integer> rows) {
-        List<SheetValue> values = preview.all().stream().filter(it -> rows.contains(it.row())).toList();
+        List<SheetValue> values =
+                preview.all().stream().filter(it -> rows.contains(it.row())).toList();
         List<String> lines = text.lines().toList();
-        String asSent = Stream.concat(preview.mapping().sheet().sheet().headingRows().stream().map(Sheet.Line::number), rows.stream().sorted())
+        String asSent = Stream.concat(
+                        preview.mapping().sheet().sheet().headingRows().stream().map(Sheet.Line::number),
+                        rows.stream().sorted())
                 .map(it -> lines.get(it - 1))
                 .collect(Collectors.joining("\n"));
         MeasurementText rewritten = new MeasurementText(preview.mapping(), texts);
         // A quoted cell can span lines, so that rows are no longer lines.
-        return !text.contains("\"") && rewritten.isEquivalent(reader.paste(asSent), values) ? asSent : rewritten.of(values);
+        return !text.contains("\"") && rewritten.isEquivalent(reader.paste(asSent), values)
+                ? asSent
+                : rewritten.of(values);
     }
 }

@@ -39,7 +39,8 @@ final class SeriesCheck {
                 .filter(it -> it.ready() || it.replaced() != null)
                 .collect(Collectors.groupingBy(it -> it.measurement().day()));
         byDay.forEach((day, same) -> {
-            if (same.stream().anyMatch(CheckedValue::ready) && amounts(same).distinct().count() > 1) {
+            if (same.stream().anyMatch(CheckedValue::ready)
+                    && amounts(same).distinct().count() > 1) {
                 conflicts.add(day);
             }
         });
@@ -55,10 +56,16 @@ final class SeriesCheck {
     static List<CheckedValue> of(List<CheckedValue> values, Map<UUID, List<Measurement>> stored, Findings findings) {
         Map<SeriesKey, SeriesCheck> checks = values.stream()
                 .filter(it -> !it.invalid())
-                .collect(Collectors.groupingBy(SeriesKey::of, Collectors.collectingAndThen(Collectors.toList(), it -> new SeriesCheck(it, stored))));
+                .collect(Collectors.groupingBy(
+                        SeriesKey::of,
+                        Collectors.collectingAndThen(Collectors.toList(), it -> new SeriesCheck(it, stored))));
         List<CheckedValue> checked = new ArrayList<>();
         for (CheckedValue value : values) {
-            checked.add(value.invalid() ? value : Objects.requireNonNull(checks.get(SeriesKey.of(value))).check(value, findings));
+            checked.add(
+                    value.invalid()
+                            ? value
+                            : Objects.requireNonNull(checks.get(SeriesKey.of(value)))
+                                    .check(value, findings));
         }
         return checked;
     }
@@ -68,7 +75,9 @@ final class SeriesCheck {
         int row = value.read().row();
         if (conflicts.contains(day)) {
             findings.add(Findings.Kind.CONFLICTING, row);
-            return value.with(CheckedValue.Outcome.INVALID, List.of(new FieldError("day", "option", Map.of("kind", "measured-twice"))));
+            return value.with(
+                    CheckedValue.Outcome.INVALID,
+                    List.of(new FieldError("day", "option", Map.of("kind", "measured-twice"))));
         }
         if (!value.ready()) {
             findings.add(Findings.Kind.UNCHANGED, row);

@@ -73,7 +73,8 @@ final class SeriesChoice {
         Question which = Question.of(
                 "group",
                 Message.of("measurement.import.which-group"),
-                Stream.concat(groups, Stream.of(new Question.Option(ALL, Message.of("measurement.import.all-groups")))).toList(),
+                Stream.concat(groups, Stream.of(new Question.Option(ALL, Message.of("measurement.import.all-groups"))))
+                        .toList(),
                 answers);
         questions.add(which);
         group = which.chosen().map(Question.Option::value).orElse(ALL);
@@ -84,7 +85,9 @@ final class SeriesChoice {
         Question which = Question.of(
                 MeasurementSchema.SERIES_ANSWER,
                 Message.of("measurement.import.which-series"),
-                names.stream().map(it -> new Question.Option(it, Message.text(it))).toList(),
+                names.stream()
+                        .map(it -> new Question.Option(it, Message.text(it)))
+                        .toList(),
                 answers);
         questions.add(which);
         String series = which.chosen().map(Question.Option::value).orElse("");
@@ -99,7 +102,10 @@ final class SeriesChoice {
     private void ask(String key, String series, boolean skippable) {
         String answer = answers.values().getOrDefault(key, "");
         List<Question.Option> options = new ArrayList<>();
-        indicators.all().forEach(it -> options.add(new Question.Option(it.id().toString(), Message.text(IndicatorNames.withUnit(it)))));
+        indicators
+                .all()
+                .forEach(it -> options.add(
+                        new Question.Option(it.id().toString(), Message.text(IndicatorNames.withUnit(it)))));
         if (skippable) {
             options.add(new Question.Option(SKIP, Message.of("measurement.import.skip")));
         }
@@ -108,8 +114,14 @@ final class SeriesChoice {
         }
         Optional<Indicator> indicator = indicators.find(answer);
         indicator.ifPresent(it -> chosen.put(series, it));
-        Message text = Message.of(series.isEmpty() ? "measurement.import.which-indicator" : "measurement.import.which-indicator.named", series);
-        questions.add(Question.of(key, text, options, answers.with(key, indicator.map(Indicator::id).orElse(null))));
+        Message text = Message.of(
+                series.isEmpty() ? "measurement.import.which-indicator" : "measurement.import.which-indicator.named",
+                series);
+        questions.add(Question.of(
+                key,
+                text,
+                options,
+                answers.with(key, indicator.map(Indicator::id).orElse(null))));
     }
 
     List<Question> questions() {
@@ -117,7 +129,8 @@ final class SeriesChoice {
     }
 
     boolean skips(ValueCell cell) {
-        return skipped.contains(cell.series()) || divided.contains(cell.series()) && !group.equals(ALL) && !group.equals(cell.group());
+        return skipped.contains(cell.series())
+                || divided.contains(cell.series()) && !group.equals(ALL) && !group.equals(cell.group());
     }
 
     /** A unit column distinguishes indicators of the same name. */
@@ -125,7 +138,9 @@ final class SeriesChoice {
     Indicator indicator(ValueCell cell) {
         return Optional.ofNullable(chosen.get(cell.series()))
                 .or(() -> indicators.find(cell.series()))
-                .or(() -> indicators.find(cell.series() + " (" + cell.unit() + ")").filter(indicators.matching(cell.series())::contains))
+                .or(() -> indicators
+                        .find(cell.series() + " (" + cell.unit() + ")")
+                        .filter(indicators.matching(cell.series())::contains))
                 .orElse(null);
     }
 }

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param indicator null if the file names none, an unknown one or several
  */
-public record SheetValue(ValueCell cell, @Nullable Indicator indicator, Reading<DateRange> day, Reading<BigDecimal> amount) {
+public record SheetValue(
+        ValueCell cell, @Nullable Indicator indicator, Reading<DateRange> day, Reading<BigDecimal> amount) {
 
     public int row() {
         return cell.row();

@@ -2,9 +2,8 @@ package org.hito.results.importing;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import org.hito.spreadsheet.table.Cell;
-
 import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
 
 /** Finds values that an unquoted comma may have split: {@code 7,5} in a comma-separated file is two cells. */
@@ -18,7 +17,8 @@ final class SplitNumbers {
     static List<Integer> rows(MappedSheet mapped) {
         List<Integer> columns = ValueCells.valueColumns(mapped);
         return mapped.sheet().lines().stream()
-                .filter(line -> columns.stream().anyMatch(it -> isUnexpected(mapped, line, it + 1) && looksSplit(line, it)))
+                .filter(line ->
+                        columns.stream().anyMatch(it -> isUnexpected(mapped, line, it + 1) && looksSplit(line, it)))
                 .map(Sheet.Line::number)
                 .toList();
     }
@@ -26,7 +26,9 @@ final class SplitNumbers {
     private static boolean isUnexpected(MappedSheet mapped, Sheet.Line line, int column) {
         List<String> header = mapped.sheet().header();
         int last = Math.min(line.width(), header.size()) - 1;
-        return (mapped.sheet().headingRow() > 0 && last >= column && header.get(last).isEmpty())
+        return (mapped.sheet().headingRow() > 0
+                        && last >= column
+                        && header.get(last).isEmpty())
                 || mapped.columns(MeasurementField.SOURCE.name()).contains(column);
     }
 

@@ -15,7 +15,8 @@ public record TextImport(Initiative initiative, Answers answers) {
 
     @Component
     static class Loader implements SubjectLoader<TextImport> {
-        private static final List<String> PARAMETERS = List.of(RecordLines.class.getAnnotation(CommandRoute.class).query());
+        private static final List<String> PARAMETERS =
+                List.of(RecordLines.class.getAnnotation(CommandRoute.class).query());
 
         private final InitiativeLoader initiatives;
 

@@ -25,6 +25,9 @@ record UsualRange(double low, double high) {
     }
 
     private static double[] magnitudes(Stream<BigDecimal> values) {
-        return values.mapToDouble(it -> it.abs().doubleValue()).filter(it -> it > 0).sorted().toArray();
+        return values.mapToDouble(it -> it.abs().doubleValue())
+                .filter(it -> it > 0)
+                .sorted()
+                .toArray();
     }
 }

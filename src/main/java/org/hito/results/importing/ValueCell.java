@@ -11,7 +11,17 @@ import org.jspecify.annotations.Nullable;
  * @param group the part of the series that it belongs to, such as a department; may be empty
  * @param period marked as a copy if its year comes from an earlier row or column
  */
-public record ValueCell(int row, @Nullable Integer column, String series, String group, Cell period, Cell amount, String unit, String source, String firm, String taxId) {
+public record ValueCell(
+        int row,
+        @Nullable Integer column,
+        String series,
+        String group,
+        Cell period,
+        Cell amount,
+        String unit,
+        String source,
+        String firm,
+        String taxId) {
 
     boolean isOfFirm() {
         return !firm.isEmpty() || !taxId.isEmpty();

@@ -38,7 +38,8 @@ final class ValueCells {
     private static final Pattern UNIT_NAME = Pattern.compile("(?iu)%|\\b(usd|cop|eur|pesos|d[oó]lares|euros)\\b");
 
     /** What a column says about all its values. */
-    private record Source(@Nullable Integer column, String series, String caption, @Nullable Cell period, String unit) {}
+    private record Source(
+            @Nullable Integer column, String series, String caption, @Nullable Cell period, String unit) {}
 
     private final MappedSheet mapped;
     private final MeasurementHeadings headings;
@@ -63,7 +64,9 @@ final class ValueCells {
     static boolean isValueColumnOpen(MappedSheet mapped) {
         return valueColumns(mapped).isEmpty()
                 || mapped.target().fields().stream()
-                        .anyMatch(it -> it.type() == ImportField.Type.NUMBER && !it.repeatable() && mapped.columns(it.key()).size() > 1);
+                        .anyMatch(it -> it.type() == ImportField.Type.NUMBER
+                                && !it.repeatable()
+                                && mapped.columns(it.key()).size() > 1);
     }
 
     List<ValueCell> read() {
@@ -73,11 +76,13 @@ final class ValueCells {
         // In a plain list, a blank value is an omission. In a series, it is a gap.
         boolean list = mapped.has(VALUE.name()) && mapped.has(INDICATOR.name());
         // Under a heading for places, Meta is a department and not a target.
-        boolean kindsOfRow = mapped.has(GROUP.name()) && mapped.target().headings().find(mapped.heading(GROUP.name())) == null;
+        boolean kindsOfRow =
+                mapped.has(GROUP.name()) && mapped.target().headings().find(mapped.heading(GROUP.name())) == null;
         List<ValueCell> cells = new ArrayList<>();
         for (int index = 0; index < mapped.sheet().lines().size(); index++) {
             Sheet.Line line = mapped.sheet().lines().get(index);
-            if (kindsOfRow && headings.excludesRow(mapped.cell(line, GROUP.name()).text())) {
+            if (kindsOfRow
+                    && headings.excludesRow(mapped.cell(line, GROUP.name()).text())) {
                 findings.add(Findings.Kind.NOT_MEASURED, line.number());
                 continue;
             }
@@ -108,7 +113,8 @@ final class ValueCells {
         Cell cell = lines.get(index).typed(column);
         Cell copy = cell.asCopy();
         boolean merged = lines.get(index).typed(column + 1).equals(copy)
-                || index + 1 < lines.size() && lines.get(index + 1).typed(column).equals(copy);
+                || index + 1 < lines.size()
+                        && lines.get(index + 1).typed(column).equals(copy);
         return merged ? copy : cell;
     }
 
@@ -116,7 +122,8 @@ final class ValueCells {
         String field = Objects.requireNonNull(mapped.field(column)).key();
         if (field.equals(PERIOD_VALUES.name())) {
             MeasurementHeadings.Period heading = headings.period(mapped.sheet().headingParts(column));
-            boolean inherited = mapped.sheet().headingParts(column).stream().anyMatch(it -> it.copy() && PeriodParts.isYear(it));
+            boolean inherited =
+                    mapped.sheet().headingParts(column).stream().anyMatch(it -> it.copy() && PeriodParts.isYear(it));
             Cell period = inherited ? heading.period().asCopy() : heading.period();
             return new Source(column, heading.indicator(), heading.caption(), period, unit(heading.caption()));
         }
@@ -127,7 +134,9 @@ final class ValueCells {
 
     /** The unit that a heading mentions, or else the scale that a title mentions. */
     private String unit(String heading) {
-        Stream<Matcher> titles = mapped.sheet().left().stream().filter(it -> it.kind() == LeftOut.Kind.TITLE).map(it -> SCALE.matcher(it.words()));
+        Stream<Matcher> titles = mapped.sheet().left().stream()
+                .filter(it -> it.kind() == LeftOut.Kind.TITLE)
+                .map(it -> SCALE.matcher(it.words()));
         return Stream.concat(Stream.of(SCALE.matcher(heading), UNIT_NAME.matcher(heading)), titles)
                 .filter(Matcher::find)
                 .map(it -> it.group())
@@ -137,13 +146,16 @@ final class ValueCells {
 
     private ValueCell cell(int index, Source source, Cell amount) {
         Sheet.Line line = mapped.sheet().lines().get(index);
-        Function<MeasurementField, String> text = it -> mapped.cell(line, it.name()).text();
+        Function<MeasurementField, String> text =
+                it -> mapped.cell(line, it.name()).text();
         boolean namedInRow = source.series().isEmpty() && mapped.has(INDICATOR.name());
         String group = text.apply(GROUP);
         return new ValueCell(
                 line.number(),
                 source.column(),
-                namedInRow ? label(mapped.columns(INDICATOR.name()).get(0), index).text() : source.series(),
+                namedInRow
+                        ? label(mapped.columns(INDICATOR.name()).get(0), index).text()
+                        : source.series(),
                 (group + " " + source.caption()).strip(),
                 period(index, source.period()),
                 amount,
@@ -160,7 +172,10 @@ final class ValueCells {
         for (int column : columns) {
             names.add(mapped.sheet().header().get(column));
             // The last column is the finest part, such as the month. A blank there may be a yearly total.
-            parts.add(names.size() < columns.size() ? label(column, index) : mapped.sheet().lines().get(index).typed(column));
+            parts.add(
+                    names.size() < columns.size()
+                            ? label(column, index)
+                            : mapped.sheet().lines().get(index).typed(column));
         }
         if (ofHeading != null) {
             names.add("");
@@ -180,14 +195,17 @@ final class ValueCells {
     private List<Cell> filledDown(int column) {
         List<Cell> cells = new ArrayList<>(mapped.sheet().column(column));
         boolean writtenOnce = !cells.get(0).blank()
-                && IntStream.range(1, cells.size()).noneMatch(it -> !cells.get(it).blank() && cells.get(it).text().equals(cells.get(it - 1).text()));
+                && IntStream.range(1, cells.size())
+                        .noneMatch(it -> !cells.get(it).blank()
+                                && cells.get(it).text().equals(cells.get(it - 1).text()));
         if (!writtenOnce || !mapped.has(DAY.name())) {
             return cells;
         }
         for (int i = 1; i < cells.size(); i++) {
             if (cells.get(i).blank()) {
                 cells.set(i, cells.get(i - 1).asCopy());
-                findings.add(Findings.Kind.FILLED_DOWN, mapped.sheet().lines().get(i).number());
+                findings.add(
+                        Findings.Kind.FILLED_DOWN, mapped.sheet().lines().get(i).number());
             }
         }
         return cells;

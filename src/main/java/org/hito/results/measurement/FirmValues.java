@@ -49,12 +49,22 @@ public class FirmValues {
 
     /** Inserts one batch with one statement. The caller checks the permission and writes the audit entry. */
     public void addAll(List<FirmValue> batch) {
-        jdbc.sql("INSERT INTO results_firm_value (id, indicator, organisation, value, on_day, source, recorded_by, recorded_at) VALUES :rows")
-                .param("rows", batch.stream()
-                        .map(it -> new Object[] {
-                            it.id(), it.indicator(), it.organisation(), it.value(), it.on(), it.source(), it.recordedBy(), Timestamp.from(it.recordedAt())
-                        })
-                        .toList())
+        jdbc.sql(
+                        "INSERT INTO results_firm_value (id, indicator, organisation, value, on_day, source, recorded_by, recorded_at) VALUES :rows")
+                .param(
+                        "rows",
+                        batch.stream()
+                                .map(it -> new Object[] {
+                                    it.id(),
+                                    it.indicator(),
+                                    it.organisation(),
+                                    it.value(),
+                                    it.on(),
+                                    it.source(),
+                                    it.recordedBy(),
+                                    Timestamp.from(it.recordedAt())
+                                })
+                                .toList())
                 .update();
     }
 }

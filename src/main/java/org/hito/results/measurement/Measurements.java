@@ -96,12 +96,22 @@ public class Measurements {
                         INSERT INTO results_measurement (id, indicator, series, value, on_day, source, evidence, recorded_by, recorded_at, corrects)
                         VALUES :rows
                         """)
-                .param("rows", batch.stream()
-                        .map(it -> new @Nullable Object[] {
-                            it.id(), it.indicator(), it.series(), it.value(), it.on(), it.source(),
-                            it.evidence().toArray(String[]::new), it.recordedBy(), Timestamp.from(it.recordedAt()), it.corrects()
-                        })
-                        .toList())
+                .param(
+                        "rows",
+                        batch.stream()
+                                .map(it -> new @Nullable Object[] {
+                                    it.id(),
+                                    it.indicator(),
+                                    it.series(),
+                                    it.value(),
+                                    it.on(),
+                                    it.source(),
+                                    it.evidence().toArray(String[]::new),
+                                    it.recordedBy(),
+                                    Timestamp.from(it.recordedAt()),
+                                    it.corrects()
+                                })
+                                .toList())
                 .update();
         schedule.refresh(indicator);
     }

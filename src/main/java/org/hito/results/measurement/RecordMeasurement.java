@@ -130,7 +130,9 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
     @Transactional(propagation = Propagation.MANDATORY)
     public void recordAll(UUID id, List<RecordMeasurementForm> forms) {
         Indicator indicator = indicators.locked(id);
-        measurements.addAll(id, forms.stream().map(it -> createAndLog(indicator, it, Map.of())).toList());
+        measurements.addAll(
+                id,
+                forms.stream().map(it -> createAndLog(indicator, it, Map.of())).toList());
         late.overtaken(id);
     }
 

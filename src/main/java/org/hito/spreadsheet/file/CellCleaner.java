@@ -13,7 +13,8 @@ final class CellCleaner {
     /** The UTF-8 bytes of a Latin letter, a punctuation mark or a byte order mark, decoded as Windows-1252 or Latin-1. */
     private static final Pattern DOUBLE_ENCODED = Pattern.compile("(?:[ÂÃ]|â[€‚„\\x80\\x82\\x84]|ï»)" + CONTINUATION);
 
-    private static final Pattern INVISIBLE = Pattern.compile("[\\x00\\x1a\\xad\\u200b\\u200e\\u202a\\u202c\\u2060\\ufeff]");
+    private static final Pattern INVISIBLE =
+            Pattern.compile("[\\x00\\x1a\\xad\\u200b\\u200e\\u202a\\u202c\\u2060\\ufeff]");
     private static final Pattern SPACE = Pattern.compile("\\h");
     private static final Pattern LINE_BREAK = Pattern.compile("\\R");
 

@@ -29,7 +29,8 @@ record CellFormat(Kind kind, int digits, boolean scaled) {
     private static final Cell OUT_OF_RANGE = Cell.of("#NUM!");
 
     /** Quoted and escaped text, padding, colours, conditions, currencies and keywords. */
-    private static final Pattern LITERAL = Pattern.compile("\"[^\"]*\"|[\\\\_*].|\\[(?![hms]+])[^]]*]|general|standard|estándar|am/pm");
+    private static final Pattern LITERAL =
+            Pattern.compile("\"[^\"]*\"|[\\\\_*].|\\[(?![hms]+])[^]]*]|general|standard|estándar|am/pm");
 
     private static final Pattern DIGIT_PLACEHOLDER = Pattern.compile(".*(#|(?<![.0])0).*");
 

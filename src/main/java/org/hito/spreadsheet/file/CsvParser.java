@@ -106,12 +106,19 @@ final class CsvParser {
     /** Detects an unclosed quote that a later row happens to close: more than one of the lines is a full row by itself. */
     private boolean containsSeveralRows(String source, int separators) {
         int expected = previousSeparators > 0 ? previousSeparators : separators;
-        return expected > 0 && source.lines().filter(it -> separators(it) >= expected).count() > 1;
+        return expected > 0
+                && source.lines().filter(it -> separators(it) >= expected).count() > 1;
     }
 
     /** Does not count those in quoted cells, or punctuation, which is followed by a space. */
     private long separators(String line) {
-        return QUOTED_CELL.matcher(line).replaceAll("").replace(separator + " ", "").chars().filter(it -> it == separator).count();
+        return QUOTED_CELL
+                .matcher(line)
+                .replaceAll("")
+                .replace(separator + " ", "")
+                .chars()
+                .filter(it -> it == separator)
+                .count();
     }
 
     private int next(char wanted, int from) {
@@ -129,7 +136,9 @@ final class CsvParser {
 
     /** Exports write {@code ="0123"} to make Excel keep leading zeros. */
     private static String withoutTextFormula(String cell) {
-        return cell.startsWith("=\"") && cell.indexOf('"', 2) == cell.length() - 1 ? cell.substring(2, cell.length() - 1) : cell;
+        return cell.startsWith("=\"") && cell.indexOf('"', 2) == cell.length() - 1
+                ? cell.substring(2, cell.length() - 1)
+                : cell;
     }
 
     private BadInput unclosedQuote() {

@@ -24,7 +24,8 @@ final class CsvSeparator {
         char best = ';';
         int most = 0;
         for (char candidate : "\t;,|".toCharArray()) {
-            IntSummaryStatistics weights = lines.stream().mapToInt(it -> weight(it, candidate)).summaryStatistics();
+            IntSummaryStatistics weights =
+                    lines.stream().mapToInt(it -> weight(it, candidate)).summaryStatistics();
             // a list with a single column may have commas in its names, but not in its heading
             if (weights.getSum() > most && (weights.getMax() == CERTAIN || weight(lines.get(0), candidate) > 0)) {
                 best = candidate;

@@ -91,7 +91,11 @@ final class GridBuilder {
     }
 
     void merge(CellRangeAddress range) {
-        merge(range.getFirstRow(), range.getFirstColumn(), range.getLastRow() - range.getFirstRow() + 1, range.getLastColumn() - range.getFirstColumn() + 1);
+        merge(
+                range.getFirstRow(),
+                range.getFirstColumn(),
+                range.getLastRow() - range.getFirstRow() + 1,
+                range.getLastColumn() - range.getFirstColumn() + 1);
     }
 
     void merge(int row, int column, int height, int width) {
@@ -117,7 +121,12 @@ final class GridBuilder {
         remarks.forEach((kind, numbers) -> numbers.stream()
                 .flatMap(it -> Stream.ofNullable(rows.get(it)))
                 .forEach(it -> named.add(LeftOut.line(kind, it))));
-        return new Grid(name, hidden, List.copyOf(rows.values()), hiddenColumns.get(0, width).stream().boxed().toList(), named);
+        return new Grid(
+                name,
+                hidden,
+                List.copyOf(rows.values()),
+                hiddenColumns.get(0, width).stream().boxed().toList(),
+                named);
     }
 
     private void remark(LeftOut.Kind kind, int row) {
@@ -159,9 +168,12 @@ final class GridBuilder {
         if (earlier == null) {
             book.countObject();
         } else {
-            List<Cell> cells = IntStream.range(0, earlier.width()).mapToObj(earlier::stored).toList();
+            List<Cell> cells = IntStream.range(0, earlier.width())
+                    .mapToObj(earlier::stored)
+                    .toList();
             // reopening copies the row, so a file that keeps alternating between rows has to reach a limit
-            book.countCells(cells.stream().mapToInt(it -> 1 + it.text().length() / 100).sum());
+            book.countCells(
+                    cells.stream().mapToInt(it -> 1 + it.text().length() / 100).sum());
             openCells.addAll(cells);
         }
     }

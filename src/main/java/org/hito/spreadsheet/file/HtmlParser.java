@@ -70,7 +70,8 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
     }
 
     @Override
-    public void handleStandaloneElement(String name, @Nullable Map<String, String> attributes, boolean minimized, int line, int col) {
+    public void handleStandaloneElement(
+            String name, @Nullable Map<String, String> attributes, boolean minimized, int line, int col) {
         handleOpenElement(name, attributes, line, col);
         handleCloseElement(name, line, col);
     }
@@ -88,7 +89,8 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
     @Override
     public void handleText(char[] buffer, int offset, int length, int line, int col) {
         if (inCell && !inCode) {
-            text.append(WHITESPACE.matcher(CharBuffer.wrap(buffer, offset, length)).replaceAll(" "));
+            text.append(
+                    WHITESPACE.matcher(CharBuffer.wrap(buffer, offset, length)).replaceAll(" "));
         }
     }
 
@@ -116,7 +118,8 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
 
     private static int span(Map<String, String> attributes, String name) {
         return attributes.entrySet().stream()
-                .filter(it -> it.getKey().equalsIgnoreCase(name) && SPAN.matcher(it.getValue()).matches())
+                .filter(it -> it.getKey().equalsIgnoreCase(name)
+                        && SPAN.matcher(it.getValue()).matches())
                 .mapToInt(it -> Integer.parseInt(it.getValue()))
                 .findFirst()
                 .orElse(1);

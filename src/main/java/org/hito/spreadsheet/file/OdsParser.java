@@ -42,7 +42,8 @@ final class OdsParser {
                     }
                 });
             } else if (xml.name().equals("table")) {
-                GridBuilder grid = book.sheet(xml.attribute("name"), hiddenStyles.contains(xml.attribute("style-name")));
+                GridBuilder grid =
+                        book.sheet(xml.attribute("name"), hiddenStyles.contains(xml.attribute("style-name")));
                 xml.descendants(new OdsParser(book, grid)::table);
             }
         });
@@ -115,7 +116,8 @@ final class OdsParser {
         }
         return cell.shown.contains("%")
                 ? new CellFormat(CellFormat.Kind.PERCENT_SIGN)
-                : new CellFormat(CellFormat.Kind.NUMBER, PADDED.matcher(cell.shown).matches() ? cell.shown.length() : 0, false);
+                : new CellFormat(
+                        CellFormat.Kind.NUMBER, PADDED.matcher(cell.shown).matches() ? cell.shown.length() : 0, false);
     }
 
     private static CellFormat dateFormat(Content cell) {

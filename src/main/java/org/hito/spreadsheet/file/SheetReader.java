@@ -26,7 +26,8 @@ public class SheetReader {
     static final String UNSUPPORTED = "problem.sheet-type";
 
     private static final long MAX_UNPACKED = 64L << 20;
-    private static final Map<String, String> REASONS = Map.of(OfficePackage.MACROS, MACROS, OfficePackage.LOCKED, LOCKED);
+    private static final Map<String, String> REASONS =
+            Map.of(OfficePackage.MACROS, MACROS, OfficePackage.LOCKED, LOCKED);
     private static final Pattern MARKUP = Pattern.compile("\\s*+<([?!]|[a-zA-Z][a-zA-Z0-9]*+[\\s>])");
     private static final Pattern NOT_A_TABLE = Pattern.compile("MIME-Version:|\\s*+\\[?\\s*+\\{\\s*+\"");
     private static final Pattern WORKBOOK_NAME = Pattern.compile("(?i)\\.(xlsx?|ods)$");
@@ -64,7 +65,8 @@ public class SheetReader {
     }
 
     private static void readText(String name, String text, WorkbookBuilder book) throws ParseException {
-        boolean strayText = WORKBOOK_NAME.matcher(name).find() && !TABLE_SYNTAX.matcher(text.strip()).find();
+        boolean strayText = WORKBOOK_NAME.matcher(name).find()
+                && !TABLE_SYNTAX.matcher(text.strip()).find();
         if (strayText || BINARY.matcher(text).find()) {
             throw book.rejected(BROKEN);
         }
@@ -79,16 +81,20 @@ public class SheetReader {
         }
     }
 
-    private static void readArchive(String name, byte[] content, WorkbookBuilder book) throws IOException, XMLStreamException {
-        try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(new SeekableInMemoryByteChannel(content)).get()) {
+    private static void readArchive(String name, byte[] content, WorkbookBuilder book)
+            throws IOException, XMLStreamException {
+        try (ZipFile zip = ZipFile.builder()
+                .setSeekableByteChannel(new SeekableInMemoryByteChannel(content))
+                .get()) {
             boolean excel = zip.getEntry(OfficePackage.WORKBOOK) != null;
             String main = excel ? OfficePackage.WORKBOOK : OfficePackage.OPEN_DOCUMENT;
             if (zip.getEntry(main) == null) {
                 throw book.rejected(zip.getEntry("encrypted-package") == null ? UNSUPPORTED : LOCKED);
             }
-            OfficePackage.wrong(name, new ByteArrayResource(content), main, MAX_UNPACKED).ifPresent(reason -> {
-                throw book.rejected(REASONS.getOrDefault(reason, BROKEN));
-            });
+            OfficePackage.wrong(name, new ByteArrayResource(content), main, MAX_UNPACKED)
+                    .ifPresent(reason -> {
+                        throw book.rejected(REASONS.getOrDefault(reason, BROKEN));
+                    });
             if (excel) {
                 XlsxParser.parse(zip, book);
             } else {

@@ -37,7 +37,10 @@ final class WorkbookBuilder {
     }
 
     Workbook build() {
-        return new Workbook(sheets.stream().map(GridBuilder::build).filter(it -> !it.rows().isEmpty()).toList());
+        return new Workbook(sheets.stream()
+                .map(GridBuilder::build)
+                .filter(it -> !it.rows().isEmpty())
+                .toList());
     }
 
     void countObject() {

@@ -66,7 +66,8 @@ final class XlsParser {
     }
 
     static void parse(byte[] content, WorkbookBuilder book) throws IOException {
-        if (BATBlock.calculateMaximumSize(new HeaderBlock(new ByteArrayInputStream(content))) > content.length + SIZE_SLACK) {
+        if (BATBlock.calculateMaximumSize(new HeaderBlock(new ByteArrayInputStream(content)))
+                > content.length + SIZE_SLACK) {
             throw book.rejected(SheetReader.BROKEN);
         }
         try (POIFSFileSystem file = new POIFSFileSystem(new ByteArrayInputStream(content))) {
@@ -127,7 +128,9 @@ final class XlsParser {
             case ExtendedFormatRecord.sid -> formatIds.add((int) new ExtendedFormatRecord(in).getFormatIndex());
             case BoundSheetRecord.sid -> {
                 BoundSheetRecord sheet = new BoundSheetRecord(in);
-                sheetsByOffset.put(sheet.getPositionOfBof(), book.sheet(sheet.getSheetname(), sheet.isHidden() || sheet.isVeryHidden()));
+                sheetsByOffset.put(
+                        sheet.getPositionOfBof(),
+                        book.sheet(sheet.getSheetname(), sheet.isHidden() || sheet.isVeryHidden()));
             }
             case SSTRecord.sid -> sharedStrings(in);
             default -> {}
@@ -158,7 +161,9 @@ final class XlsParser {
             }
             case MergeCellsRecord.sid -> {
                 MergeCellsRecord ranges = new MergeCellsRecord(in);
-                IntStream.range(0, ranges.getNumAreas()).mapToObj(ranges::getAreaAt).forEach(grid::merge);
+                IntStream.range(0, ranges.getNumAreas())
+                        .mapToObj(ranges::getAreaAt)
+                        .forEach(grid::merge);
             }
             default -> cellRecord(in, grid);
         }
@@ -182,7 +187,9 @@ final class XlsParser {
                 RKRecord cell = new RKRecord(in);
                 number(grid, cell, cell.getRKNumber());
             }
-            case MulRKRecord.sid -> Stream.of(RecordFactory.convertRKRecords(new MulRKRecord(in))).forEach(it -> number(grid, it, it.getValue()));
+            case MulRKRecord.sid ->
+                Stream.of(RecordFactory.convertRKRecords(new MulRKRecord(in)))
+                        .forEach(it -> number(grid, it, it.getValue()));
             case BoolErrRecord.sid -> {
                 BoolErrRecord cell = new BoolErrRecord(in);
                 text(grid, cell, cell.isError() ? error(cell.getErrorValue()) : String.valueOf(cell.getBooleanValue()));
@@ -208,7 +215,8 @@ final class XlsParser {
     }
 
     private void number(GridBuilder grid, CellValueRecordInterface cell, double value) {
-        CellFormat format = styles.computeIfAbsent((int) cell.getXFIndex(), it -> CellFormat.of(formatIds.get(it), formats));
+        CellFormat format =
+                styles.computeIfAbsent((int) cell.getXFIndex(), it -> CellFormat.of(formatIds.get(it), formats));
         grid.number(cell.getRow(), cell.getColumn(), Double.toString(value), format, from1904);
     }
 

@@ -85,7 +85,8 @@ final class XlsxParser {
             from1904 |= xml.flag("date1904");
         } else if (xml.name().equals("sheet") && !xml.attribute("id").isEmpty()) {
             boolean hidden = Set.of("hidden", "veryHidden").contains(xml.attribute("state"));
-            sheetsByPath.put(pathsById.getOrDefault(xml.attribute("id"), ""), book.sheet(xml.attribute("name"), hidden));
+            sheetsByPath.put(
+                    pathsById.getOrDefault(xml.attribute("id"), ""), book.sheet(xml.attribute("name"), hidden));
         }
     }
 
@@ -170,6 +171,7 @@ final class XlsxParser {
                 default -> {}
             }
         });
-        return ESCAPE.matcher(text).replaceAll(it -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(it.group(1), 16))));
+        return ESCAPE.matcher(text)
+                .replaceAll(it -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(it.group(1), 16))));
     }
 }

@@ -35,7 +35,8 @@ final class XmlPart {
         this.book = book;
     }
 
-    static void read(ZipFile zip, String path, WorkbookBuilder book, Visitor visitor) throws IOException, XMLStreamException {
+    static void read(ZipFile zip, String path, WorkbookBuilder book, Visitor visitor)
+            throws IOException, XMLStreamException {
         ZipArchiveEntry entry = zip.getEntry(path);
         if (entry == null) {
             throw book.rejected(SheetReader.BROKEN);

@@ -45,7 +45,9 @@ public record Answers(Map<String, String> values) {
     public Answers withColumns(@Nullable List<? extends @Nullable Object> fields) {
         return fields == null
                 ? this
-                : with(COLUMNS, fields.stream().map(it -> Objects.toString(it, "")).collect(Collectors.joining(",")));
+                : with(
+                        COLUMNS,
+                        fields.stream().map(it -> Objects.toString(it, "")).collect(Collectors.joining(",")));
     }
 
     /** The field key of each column from the left, empty for an unused one. */
@@ -80,7 +82,8 @@ public record Answers(Map<String, String> values) {
                 .orElseThrow(() -> invalid(key, value, constants.stream().map(Enum::name)));
     }
 
-    @Nullable Integer headingRow() {
+    @Nullable
+    Integer headingRow() {
         String value = values.getOrDefault(HEADING_ROW, "").strip();
         if (!value.matches("[0-9]{0,7}")) {
             throw new BadInput("problem.import-heading-row");

@@ -31,7 +31,8 @@ public record ColumnGroup(@Nullable Message foldedAs, List<Column> columns) {
         for (int index = 0; index < mapped.sheet().header().size(); index++) {
             Column column = column(mapped, index);
             if (!column.heading().isEmpty() || !column.examples().isEmpty()) {
-                groups.computeIfAbsent(title(mapped, mapped.field(index), column), it -> new ArrayList<>()).add(column);
+                groups.computeIfAbsent(title(mapped, mapped.field(index), column), it -> new ArrayList<>())
+                        .add(column);
             }
         }
         return groups.entrySet().stream()
@@ -60,10 +61,16 @@ public record ColumnGroup(@Nullable Message foldedAs, List<Column> columns) {
                 .limit(MAX_EXAMPLES)
                 .toList();
         return new Column(
-                mapped.columnKey(index), Sheet.letter(index), shorten(mapped.sheet().header().get(index)), examples, field == null ? "" : field.key());
+                mapped.columnKey(index),
+                Sheet.letter(index),
+                shorten(mapped.sheet().header().get(index)),
+                examples,
+                field == null ? "" : field.key());
     }
 
     static String shorten(String text) {
-        return text.codePointCount(0, text.length()) > MAX_TEXT ? text.substring(0, text.offsetByCodePoints(0, MAX_TEXT)) + "…" : text;
+        return text.codePointCount(0, text.length()) > MAX_TEXT
+                ? text.substring(0, text.offsetByCodePoints(0, MAX_TEXT)) + "…"
+                : text;
     }
 }

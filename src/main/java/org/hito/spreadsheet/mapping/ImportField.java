@@ -1,6 +1,5 @@
 package org.hito.spreadsheet.mapping;
 
-
 /**
  * Something that a column can hold.
  *

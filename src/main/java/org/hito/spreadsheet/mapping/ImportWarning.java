@@ -14,4 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param options the possible answers
  */
 public record ImportWarning(
-        String code, String text, @Nullable String sheet, List<String> columns, List<Integer> rows, @Nullable String question, List<String> options) {}
+        String code,
+        String text,
+        @Nullable String sheet,
+        List<String> columns,
+        List<Integer> rows,
+        @Nullable String question,
+        List<String> options) {}

@@ -41,10 +41,14 @@ public final class MappedSheet {
         this.target = target;
         this.answers = answers;
         this.keyPrefix = keyPrefix;
-        List<String> proposed = answers.columns()
-                .orElseGet(() -> schema.proposeColumns(target, sheet, answers).stream().map(it -> Objects.toString(it, "")).toList());
+        List<String> proposed = answers.columns().orElseGet(() -> schema.proposeColumns(target, sheet, answers).stream()
+                .map(it -> Objects.toString(it, ""))
+                .toList());
         for (int column = 0; column < sheet.header().size(); column++) {
-            assign(column, answers.values().getOrDefault(columnKey(column), column < proposed.size() ? proposed.get(column) : ""));
+            assign(
+                    column,
+                    answers.values()
+                            .getOrDefault(columnKey(column), column < proposed.size() ? proposed.get(column) : ""));
         }
     }
 
@@ -54,7 +58,8 @@ public final class MappedSheet {
             return;
         }
         fields.add(target.field(field)
-                .orElseThrow(() -> Answers.invalid(columnKey(column), field, target.fields().stream().map(ImportField::key))));
+                .orElseThrow(() -> Answers.invalid(
+                        columnKey(column), field, target.fields().stream().map(ImportField::key))));
         columnsByField.computeIfAbsent(field, it -> new ArrayList<>()).add(column);
     }
 
@@ -77,7 +82,9 @@ public final class MappedSheet {
 
     /** The field key of each column, null for an unused one. */
     public List<@Nullable String> fieldKeys() {
-        return fields.stream().<@Nullable String>map(it -> it == null ? null : it.key()).toList();
+        return fields.stream()
+                .<@Nullable String>map(it -> it == null ? null : it.key())
+                .toList();
     }
 
     public List<Integer> columns(String field) {
@@ -100,7 +107,9 @@ public final class MappedSheet {
 
     /** The reader for the numbers of a field. */
     public NumberColumn numbers(String field) {
-        return numbers.computeIfAbsent(field, it -> NumberColumn.of(cells(columns(it)), answer(Answers.DECIMAL, columns(it), DecimalSign.class)));
+        return numbers.computeIfAbsent(
+                field,
+                it -> NumberColumn.of(cells(columns(it)), answer(Answers.DECIMAL, columns(it), DecimalSign.class)));
     }
 
     /** The reader for the dates of a field. */
@@ -113,7 +122,8 @@ public final class MappedSheet {
         return sheet.lines().size() > 1
                 ? columns(field)
                 : target.fields().stream()
-                        .filter(it -> it.type() == ImportField.Type.DATE || it.key().equals(field))
+                        .filter(it ->
+                                it.type() == ImportField.Type.DATE || it.key().equals(field))
                         .flatMap(it -> columns(it.key()).stream())
                         .sorted()
                         .toList();
@@ -122,7 +132,10 @@ public final class MappedSheet {
     /** The reader for dates that an importer assembles from several columns or from their headings. */
     public DateColumn dates(List<Integer> columns, String heading, List<Cell> cells) {
         return DateColumn.of(
-                heading, cells, answer(Answers.DATE_ORDER, columns, DateOrder.class), answer(Answers.PERIOD_KIND, columns, PeriodKind.class));
+                heading,
+                cells,
+                answer(Answers.DATE_ORDER, columns, DateOrder.class),
+                answer(Answers.PERIOD_KIND, columns, PeriodKind.class));
     }
 
     public List<Question> dateQuestions(List<Integer> columns, DateColumn reader) {
@@ -134,7 +147,10 @@ public final class MappedSheet {
 
     /** The columns that have data but no field. */
     public List<Integer> unusedColumns() {
-        return IntStream.range(0, fields.size()).filter(it -> field(it) == null && hasData(it)).boxed().toList();
+        return IntStream.range(0, fields.size())
+                .filter(it -> field(it) == null && hasData(it))
+                .boxed()
+                .toList();
     }
 
     boolean hasData(int column) {
@@ -170,11 +186,19 @@ public final class MappedSheet {
     }
 
     Stream<Question> conventionQuestions() {
-        return target.fields().stream().filter(it -> has(it.key())).flatMap(it -> switch (it.type()) {
-            case TEXT -> Stream.empty();
-            case NUMBER -> question(Answers.DECIMAL, "DECIMAL_ASSUMED", columns(it.key()), numbers(it.key()).decimal());
-            case DATE -> dateQuestions(dateColumns(it.key()), dates(it.key())).stream();
-        }).distinct();
+        return target.fields().stream()
+                .filter(it -> has(it.key()))
+                .flatMap(it -> switch (it.type()) {
+                    case TEXT -> Stream.empty();
+                    case NUMBER ->
+                        question(
+                                Answers.DECIMAL,
+                                "DECIMAL_ASSUMED",
+                                columns(it.key()),
+                                numbers(it.key()).decimal());
+                    case DATE -> dateQuestions(dateColumns(it.key()), dates(it.key())).stream();
+                })
+                .distinct();
     }
 
     /** Required fields without a column, and single fields with several. */
@@ -191,17 +215,23 @@ public final class MappedSheet {
         return problems;
     }
 
-    private <C extends Enum<C>> Stream<Question> question(String name, String code, List<Integer> columns, Convention<C> convention) {
+    private <C extends Enum<C>> Stream<Question> question(
+            String name, String code, List<Integer> columns, Convention<C> convention) {
         if (convention.example().isEmpty() || convention.basis() == Convention.Basis.SETTLED) {
             return Stream.empty();
         }
         Map<C, String> readings = convention.readings(LocaleContextHolder.getLocale());
-        Function<C, Message> label = it -> Message.of(readingKey(it, convention.example()), readings.getOrDefault(it, convention.example()));
-        Message assumption = Message.of("import.warning.assumed", span(columns), convention.example(), label.apply(convention.value()));
+        Function<C, Message> label =
+                it -> Message.of(readingKey(it, convention.example()), readings.getOrDefault(it, convention.example()));
+        Message assumption = Message.of(
+                "import.warning.assumed", span(columns), convention.example(), label.apply(convention.value()));
         return Stream.of(new Question(
                 key(name, columns.get(0)),
                 Message.of("import.question", span(columns), convention.example()),
-                readings.keySet().stream().sorted().map(it -> new Question.Option(it.name(), label.apply(it))).toList(),
+                readings.keySet().stream()
+                        .sorted()
+                        .map(it -> new Question.Option(it.name(), label.apply(it)))
+                        .toList(),
                 convention.assumed() ? null : convention.value().name(),
                 Remark.of(code, assumption).inColumns(columns)));
     }
@@ -217,7 +247,13 @@ public final class MappedSheet {
 
     /** The answer for one of the columns, or else the one for the whole file. */
     private <E extends Enum<E>> @Nullable E answer(String name, List<Integer> columns, Class<E> type) {
-        return answers.get(columns.stream().map(it -> key(name, it)).filter(answers.values()::containsKey).findFirst().orElse(name), type);
+        return answers.get(
+                columns.stream()
+                        .map(it -> key(name, it))
+                        .filter(answers.values()::containsKey)
+                        .findFirst()
+                        .orElse(name),
+                type);
     }
 
     private String key(String name, int column) {
@@ -225,6 +261,9 @@ public final class MappedSheet {
     }
 
     private List<Cell> cells(List<Integer> columns) {
-        return columns.stream().flatMap(it -> sheet.column(it).stream()).filter(it -> !it.blank()).toList();
+        return columns.stream()
+                .flatMap(it -> sheet.column(it).stream())
+                .filter(it -> !it.blank())
+                .toList();
     }
 }

@@ -52,13 +52,16 @@ public final class Mapping {
     private void assignTarget(Sheet sheet) {
         int number = choices.size() + 1;
         String key = Answers.SHEET + "." + number;
-        String chosen = answers.values().getOrDefault(key, schema.proposeTarget(sheet).map(ImportTarget::key).orElse(""));
+        String chosen = answers.values()
+                .getOrDefault(
+                        key, schema.proposeTarget(sheet).map(ImportTarget::key).orElse(""));
         choices.add(new SheetChoice(key, sheet.name(), chosen));
         if (!chosen.isEmpty()) {
             ImportTarget target = schema.targets().stream()
                     .filter(it -> it.key().equals(chosen))
                     .findFirst()
-                    .orElseThrow(() -> Answers.invalid(key, chosen, schema.targets().stream().map(ImportTarget::key)));
+                    .orElseThrow(() -> Answers.invalid(
+                            key, chosen, schema.targets().stream().map(ImportTarget::key)));
             sheets.add(new MappedSheet(sheet, target, schema, answers, number + "."));
         }
     }
@@ -99,11 +102,16 @@ public final class Mapping {
     }
 
     public List<Question> questions(MappedSheet sheet) {
-        return questions.computeIfAbsent(sheet, it -> Stream.concat(schema.questions(it).stream(), it.conventionQuestions()).toList());
+        return questions.computeIfAbsent(
+                sheet, it -> Stream.concat(schema.questions(it).stream(), it.conventionQuestions())
+                        .toList());
     }
 
     public List<Question> openQuestions() {
-        return sheets.stream().flatMap(it -> questions(it).stream()).filter(Question::open).toList();
+        return sheets.stream()
+                .flatMap(it -> questions(it).stream())
+                .filter(Question::open)
+                .toList();
     }
 
     /** What must be corrected in the choice of sheets and columns. */
@@ -116,7 +124,9 @@ public final class Mapping {
         }
         return sheets.stream()
                 .flatMap(sheet -> Stream.concat(sheet.problems().stream(), schema.problems(sheet).stream())
-                        .map(it -> singleSheet() ? it : Message.of("import.in-sheet", sheet.sheet().name(), it)))
+                        .map(it -> singleSheet()
+                                ? it
+                                : Message.of("import.in-sheet", sheet.sheet().name(), it)))
                 .toList();
     }
 
@@ -141,11 +151,14 @@ public final class Mapping {
     public List<Remark> leftOut() {
         List<Remark> remarks = new ArrayList<>();
         for (MappedSheet mapped : sheets) {
-            Remark.ofLeftOut(mapped.sheet().left()).forEach(it -> remarks.add(it.inSheet(mapped.sheet().name())));
+            Remark.ofLeftOut(mapped.sheet().left())
+                    .forEach(it -> remarks.add(it.inSheet(mapped.sheet().name())));
         }
         if (!singleSheet()) {
             remarks.addAll(Remark.ofLeftOut(Stream.concat(
-                            choices.stream().filter(it -> it.target().isEmpty()).map(it -> new LeftOut(LeftOut.Kind.SHEET, 0, it.name())),
+                            choices.stream()
+                                    .filter(it -> it.target().isEmpty())
+                                    .map(it -> new LeftOut(LeftOut.Kind.SHEET, 0, it.name())),
                             workbooks.stream().flatMap(it -> it.hiddenSheets().stream()))
                     .toList()));
         }
@@ -156,17 +169,22 @@ public final class Mapping {
     public List<Remark> remarks() {
         List<Remark> remarks = new ArrayList<>();
         for (MappedSheet mapped : sheets) {
-            Stream.concat(questions(mapped).stream().filter(Question::open).map(Question::unanswered), unusedColumns(mapped))
+            Stream.concat(
+                            questions(mapped).stream().filter(Question::open).map(Question::unanswered),
+                            unusedColumns(mapped))
                     .forEach(it -> remarks.add(it.inSheet(mapped.sheet().name())));
         }
         remarks.addAll(leftOut());
-        unknownAnswers().forEach(it -> remarks.add(Remark.of("UNKNOWN_ANSWER", Message.of("import.warning.UNKNOWN_ANSWER", it))));
+        unknownAnswers()
+                .forEach(it ->
+                        remarks.add(Remark.of("UNKNOWN_ANSWER", Message.of("import.warning.UNKNOWN_ANSWER", it))));
         return remarks;
     }
 
     /** The keys of answers about a column or a sheet that does not exist. */
     private Set<String> unknownAnswers() {
-        Set<String> keys = new TreeSet<>(answers.only(it -> it.contains(".")).values().keySet());
+        Set<String> keys =
+                new TreeSet<>(answers.only(it -> it.contains(".")).values().keySet());
         choices.forEach(it -> keys.remove(it.key()));
         for (MappedSheet mapped : sheets) {
             mapped.answerKeys().forEach(keys::remove);
@@ -185,11 +203,14 @@ public final class Mapping {
                 .filter(it -> mapped.field(it) == null && !header.get(it).isEmpty() && !mapped.hasData(it))
                 .boxed()
                 .toList();
-        return Stream.of(aboutColumns("UNUSED_COLUMN", mapped, mapped.unusedColumns()), aboutColumns("EMPTY_COLUMN", mapped, empty))
+        return Stream.of(
+                        aboutColumns("UNUSED_COLUMN", mapped, mapped.unusedColumns()),
+                        aboutColumns("EMPTY_COLUMN", mapped, empty))
                 .filter(it -> !it.columns().isEmpty());
     }
 
     private static Remark aboutColumns(String code, MappedSheet mapped, List<Integer> columns) {
-        return Remark.of(code, Message.of("import.warning." + code, mapped.names(columns))).inColumns(columns);
+        return Remark.of(code, Message.of("import.warning." + code, mapped.names(columns)))
+                .inColumns(columns);
     }
 }

@@ -15,7 +15,9 @@ public record MappingSummary(List<SheetSummary> sheets, List<Remark> remarks) {
 
     public static MappingSummary of(Mapping mapping) {
         return new MappingSummary(
-                mapping.sheets().stream().map(it -> new SheetSummary(it.sheet().name(), entries(it, mapping.questions(it)))).toList(),
+                mapping.sheets().stream()
+                        .map(it -> new SheetSummary(it.sheet().name(), entries(it, mapping.questions(it))))
+                        .toList(),
                 mapping.remarks());
     }
 
@@ -24,7 +26,8 @@ public record MappingSummary(List<SheetSummary> sheets, List<Remark> remarks) {
                 .filter(it -> sheet.has(it.key()))
                 .sorted(Comparator.comparing(it -> sheet.columns(it.key()).get(0)))
                 .map(it -> new Entry(Message.text(sheet.span(sheet.columns(it.key()))), it.label()));
-        Stream<Entry> answers = questions.stream().flatMap(question -> question.chosen().map(it -> new Entry(question.text(), it.label())).stream());
+        Stream<Entry> answers = questions.stream()
+                .flatMap(question -> question.chosen().map(it -> new Entry(question.text(), it.label())).stream());
         return Stream.concat(columns, answers).toList();
     }
 

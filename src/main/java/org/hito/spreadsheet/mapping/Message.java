@@ -12,7 +12,9 @@ public record Message(String key, List<Message> arguments, boolean literal) {
     public static Message of(String key, Object... arguments) {
         return new Message(
                 key,
-                Stream.of(arguments).map(it -> it instanceof Message message ? message : text(it.toString())).toList(),
+                Stream.of(arguments)
+                        .map(it -> it instanceof Message message ? message : text(it.toString()))
+                        .toList(),
                 false);
     }
 
@@ -30,6 +32,7 @@ public record Message(String key, List<Message> arguments, boolean literal) {
     public String in(MessageSource texts) {
         return literal
                 ? key
-                : texts.getMessage(key, arguments.stream().map(it -> it.in(texts)).toArray(), LocaleContextHolder.getLocale());
+                : texts.getMessage(
+                        key, arguments.stream().map(it -> it.in(texts)).toArray(), LocaleContextHolder.getLocale());
     }
 }

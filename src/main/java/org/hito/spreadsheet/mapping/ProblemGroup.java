@@ -40,8 +40,17 @@ public record ProblemGroup(String place, String message, int count, List<Integer
                         same.get(0).place(),
                         same.get(0).message(),
                         same.size(),
-                        same.stream().map(Occurrence::row).filter(it -> it > 0).distinct().toList(),
-                        same.stream().map(Occurrence::example).filter(it -> !it.isEmpty()).distinct().limit(MAX_EXAMPLES).toList()))
+                        same.stream()
+                                .map(Occurrence::row)
+                                .filter(it -> it > 0)
+                                .distinct()
+                                .toList(),
+                        same.stream()
+                                .map(Occurrence::example)
+                                .filter(it -> !it.isEmpty())
+                                .distinct()
+                                .limit(MAX_EXAMPLES)
+                                .toList()))
                 .sorted(Comparator.comparingInt(ProblemGroup::count).reversed())
                 .toList();
     }

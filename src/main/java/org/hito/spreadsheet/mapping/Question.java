@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param key of the answer in {@link Answers}
  * @param assumption the reading that the API uses without an answer; null if there is none
  */
-public record Question(String key, Message text, List<Option> options, @Nullable String answer, @Nullable Remark assumption) {
+public record Question(
+        String key, Message text, List<Option> options, @Nullable String answer, @Nullable Remark assumption) {
 
     public record Option(String value, Message label) {
 

@@ -11,7 +11,13 @@ import org.springframework.context.MessageSource;
 
 /** An {@link ImportWarning} before it is translated. */
 public record Remark(
-        String code, Message text, @Nullable String sheet, List<String> columns, List<Integer> rows, @Nullable String question, List<String> options) {
+        String code,
+        Message text,
+        @Nullable String sheet,
+        List<String> columns,
+        List<Integer> rows,
+        @Nullable String question,
+        List<String> options) {
 
     private static final int MAX_SINGLE_ROWS = 5;
 
@@ -33,10 +39,12 @@ public record Remark(
 
     private static Remark ofOneKind(List<LeftOut> parts) {
         LeftOut first = parts.get(0);
-        List<Integer> rows = parts.stream().map(LeftOut::line).filter(it -> it > 0).toList();
+        List<Integer> rows =
+                parts.stream().map(LeftOut::line).filter(it -> it > 0).toList();
         Message text = Message.of(first.messageKey(), first.words(), first.line());
         if (rows.size() > 1) {
-            text = Message.of("import.warning.more-rows", text, rows.size() - 1, RowRanges.of(rows.subList(1, rows.size())));
+            text = Message.of(
+                    "import.warning.more-rows", text, rows.size() - 1, RowRanges.of(rows.subList(1, rows.size())));
         }
         return of(first.kind().name(), text).inRows(rows);
     }
@@ -55,7 +63,14 @@ public record Remark(
     }
 
     Remark answeredBy(Question asked) {
-        return new Remark(code, text, sheet, columns, rows, asked.key(), asked.options().stream().map(Question.Option::value).toList());
+        return new Remark(
+                code,
+                text,
+                sheet,
+                columns,
+                rows,
+                asked.key(),
+                asked.options().stream().map(Question.Option::value).toList());
     }
 
     public ImportWarning in(MessageSource texts) {

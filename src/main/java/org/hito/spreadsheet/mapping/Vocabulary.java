@@ -51,7 +51,8 @@ public final class Vocabulary<T> {
 
     /** The number of different meanings in a row. */
     public int count(List<String> row) {
-        return (int) row.stream().map(this::find).filter(Objects::nonNull).distinct().count();
+        return (int)
+                row.stream().map(this::find).filter(Objects::nonNull).distinct().count();
     }
 
     /** A copy with other meanings. A word whose meaning becomes null is dropped. */

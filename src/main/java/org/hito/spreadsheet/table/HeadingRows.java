@@ -19,6 +19,7 @@ final class HeadingRows {
     private static final int LONGEST_PERIOD = 40;
     /** An unknown note does not change the layout: "2024 (miles)", "2025f". */
     private static final Pattern NOTE = Pattern.compile("[(\\[].*|(?<=\\d{4}) ?\\p{L}{1,2}$");
+
     private static final Pattern VALUE = Pattern.compile("\\P{L}++|[^@]++@.+");
     private static final Pattern TURN_OF_YEAR = Pattern.compile("(2|4|12) 0?1|0?1 (2|4|12)");
     private static final Pattern PERIOD_NUMBER = Pattern.compile("0?[1-9]|1[0-2]");
@@ -54,11 +55,13 @@ final class HeadingRows {
 
     /** A merged title counts once, however many columns it covers. */
     int score(Line row) {
-        return known.applyAsInt(row.typedCells().map(it -> it.copy() ? "" : it.text()).toList());
+        return known.applyAsInt(
+                row.typedCells().map(it -> it.copy() ? "" : it.text()).toList());
     }
 
     static boolean isYear(String text) {
-        return text.length() <= LONGEST_PERIOD && TypedPeriod.wholeYear(NOTE.matcher(text).replaceFirst("")).isPresent();
+        return text.length() <= LONGEST_PERIOD
+                && TypedPeriod.wholeYear(NOTE.matcher(text).replaceFirst("")).isPresent();
     }
 
     static boolean isPeriod(String text) {
@@ -93,8 +96,14 @@ final class HeadingRows {
         if (title || upper.words().endsWith(":") || upper.number() + 1 < lower.number()) {
             return false;
         }
-        boolean onlyHeadingOfColumn = columns(upper).anyMatch(it -> lower.cell(it).isEmpty() && it < lower.width());
-        boolean repeatsBelow = columns(lower).filter(it -> !lower.typed(it).copy()).mapToObj(lower::cell).distinct().count() < lower.filled();
+        boolean onlyHeadingOfColumn =
+                columns(upper).anyMatch(it -> lower.cell(it).isEmpty() && it < lower.width());
+        boolean repeatsBelow = columns(lower)
+                        .filter(it -> !lower.typed(it).copy())
+                        .mapToObj(lower::cell)
+                        .distinct()
+                        .count()
+                < lower.filled();
         boolean qualifiesPeriods = upper.firstColumn() > lower.firstColumn()
                 && columns(upper).allMatch(it -> isYear(upper.cell(it)) || isPeriod(lower.cell(it)));
         return onlyHeadingOfColumn || repeatsBelow || qualifiesPeriods;
@@ -111,18 +120,25 @@ final class HeadingRows {
         if (yearsAboveTheirParts(upper, lower) || yearsBelowTheirCaptions(upper, lower)) {
             return true;
         }
-        int[] groups = columns(upper).filter(it -> spansNextColumn(upper, lower, it)).toArray();
+        int[] groups =
+                columns(upper).filter(it -> spansNextColumn(upper, lower, it)).toArray();
         if (groups.length == 0) {
             // the middle one of three rows may have a single cell for each group
-            return lower.firstColumn() > upper.firstColumn() && (hasPartsOfYearBelow(lower) || isTurnOfYear(upper, lower));
+            return lower.firstColumn() > upper.firstColumn()
+                    && (hasPartsOfYearBelow(lower) || isTurnOfYear(upper, lower));
         }
-        int recognised = Math.max(score(lower), (int) columns(lower).filter(it -> isPeriod(lower.cell(it))).count());
-        int[] leading = columns(upper).filter(it -> it < groups[0] && !isYear(upper.cell(it))).toArray();
-        boolean leadingUndivided = IntStream.of(leading).allMatch(it -> lower.cell(it).isEmpty() || lower.cell(it).equals(upper.cell(it)));
+        int recognised = Math.max(score(lower), (int)
+                columns(lower).filter(it -> isPeriod(lower.cell(it))).count());
+        int[] leading = columns(upper)
+                .filter(it -> it < groups[0] && !isYear(upper.cell(it)))
+                .toArray();
+        boolean leadingUndivided = IntStream.of(leading)
+                .allMatch(it -> lower.cell(it).isEmpty() || lower.cell(it).equals(upper.cell(it)));
         if (!leadingUndivided) {
             return recognised == lower.filled();
         }
-        boolean onlyUnderMergedGroups = upper.typed(groups[0] + 1).copy() && lower.width() <= groups[groups.length - 1] + 2;
+        boolean onlyUnderMergedGroups =
+                upper.typed(groups[0] + 1).copy() && lower.width() <= groups[groups.length - 1] + 2;
         return isPeriod(upper.cell(groups[0]))
                 || recognised * 2L > lower.filled()
                 || leading.length > 0 && (recognised > 0 || onlyUnderMergedGroups);
@@ -143,11 +159,15 @@ final class HeadingRows {
     private static boolean spansNextColumn(Line upper, Line lower, int column) {
         String next = upper.cell(column + 1);
         Cell below = lower.typed(column + 1);
-        return (next.isEmpty() || next.equals(upper.cell(column))) && !lower.cell(column).isEmpty() && !below.blank() && !below.copy();
+        return (next.isEmpty() || next.equals(upper.cell(column)))
+                && !lower.cell(column).isEmpty()
+                && !below.blank()
+                && !below.copy();
     }
 
     private static boolean mergedDownwards(Line upper, Line lower) {
-        return columns(lower).anyMatch(it -> lower.typed(it).copy() && lower.cell(it).equals(upper.cell(it)));
+        return columns(lower)
+                .anyMatch(it -> lower.typed(it).copy() && lower.cell(it).equals(upper.cell(it)));
     }
 
     private static boolean yearsAboveTheirParts(Line upper, Line lower) {
@@ -155,10 +175,14 @@ final class HeadingRows {
     }
 
     /** The row has nothing but years, and leaves the first column empty. */
-private static boolean yearsBelowTheirCaptions(Line upper, Line lower) {
-return lower.firstColumn() > upper.firstColumn() && lower.filled() > 1 && lower.width() >= upper.width() && columns(lower).allMatch(it -> isYear(lower.cell(it))); }
+    private static boolean yearsBelowTheirCaptions(Line upper, Line lower) {
+        return lower.firstColumn() > upper.firstColumn()
+                && lower.filled() > 1
+                && lower.width() >= upper.width()
+                && columns(lower).allMatch(it -> isYear(lower.cell(it)));
+    }
 
-/** Numbers can be headings too: years under a caption, and the numbers of months or quarters under a year. */
+    /** Numbers can be headings too: years under a caption, and the numbers of months or quarters under a year. */
     private static boolean hasValues(Line lower, Line upper) {
         boolean underYears = columns(upper).anyMatch(it -> isYear(upper.cell(it)));
         return columns(lower)

@@ -29,7 +29,8 @@ final class Headings {
      * second quarter must not extend to the first quarter of the next year.
      */
     private static Line spread(Line row, List<Line> above, List<Line> below) {
-        int width = Math.max(row.width(), below.stream().mapToInt(Line::width).max().orElse(0));
+        int width =
+                Math.max(row.width(), below.stream().mapToInt(Line::width).max().orElse(0));
         List<Cell> cells = new ArrayList<>();
         Set<String> ungrouped = new HashSet<>();
         Set<String> inGroup = new HashSet<>();
@@ -41,7 +42,11 @@ final class Headings {
                 boolean divided = !subheading.isEmpty() && !subheading.equals(cell.text());
                 group = divided && !cell.copy() ? cell.asCopy() : Cell.EMPTY;
                 inGroup.clear();
-            } else if (group.blank() || subheading.isEmpty() || inGroup.contains(subheading) || ungrouped.contains(subheading) || startsGroup(above, column)) {
+            } else if (group.blank()
+                    || subheading.isEmpty()
+                    || inGroup.contains(subheading)
+                    || ungrouped.contains(subheading)
+                    || startsGroup(above, column)) {
                 group = Cell.EMPTY;
                 ungrouped.add(subheading);
             }
@@ -57,12 +62,16 @@ final class Headings {
 
     static List<Cell> parts(List<Line> rows, int column) {
         Set<String> seen = new HashSet<>();
-        return rows.stream().map(it -> it.typed(column)).filter(it -> !it.blank() && seen.add(it.text())).toList();
+        return rows.stream()
+                .map(it -> it.typed(column))
+                .filter(it -> !it.blank() && seen.add(it.text()))
+                .toList();
     }
 
     /** A subheading that is known and unique needs no group: "Contact" above "E-mail" is "E-mail". */
     static List<String> joined(List<Line> rows, int width, ToIntFunction<List<String>> known) {
-        List<List<Cell>> columns = IntStream.range(0, width).mapToObj(it -> parts(rows, it)).toList();
+        List<List<Cell>> columns =
+                IntStream.range(0, width).mapToObj(it -> parts(rows, it)).toList();
         Map<String, Long> uses = columns.stream().collect(Collectors.groupingBy(Headings::last, Collectors.counting()));
         List<String> headings = new ArrayList<>();
         for (List<Cell> parts : columns) {

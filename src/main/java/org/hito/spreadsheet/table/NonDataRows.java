@@ -7,18 +7,21 @@ import org.hito.spreadsheet.table.Sheet.Line;
 /** Recognises totals and notes, in Spanish and English. A doubtful row counts as data, so that the preview shows it. */
 final class NonDataRows {
 
-    private static final Pattern TOTAL = Pattern.compile("(?i)\\P{L}*+((sub ?|gran |grand )?total(es|s)?|suma?|promedio|average)"
-            + "(\\P{L}++(de )?(general|empresas|actores|organizaciones|registros|personas|invitados|funcionarios"
-            + "|firms|organisations|records|people|persons))?\\P{L}*+");
+    private static final Pattern TOTAL =
+            Pattern.compile("(?i)\\P{L}*+((sub ?|gran |grand )?total(es|s)?|suma?|promedio|average)"
+                    + "(\\P{L}++(de )?(general|empresas|actores|organizaciones|registros|personas|invitados|funcionarios"
+                    + "|firms|organisations|records|people|persons))?\\P{L}*+");
     private static final Pattern IDENTIFIER = Pattern.compile("@|\\d{3}[.,]?\\d{3}-\\d$");
     private static final Pattern WORDS = Pattern.compile("\\p{L}\\D*+");
-    private static final Pattern LABELLED_NOTE = Pattern.compile("(?iu)\\P{L}{0,4}(fuentes?|notas?|sources?|notes?|observaci[oó]n(es)?"
-            + "|elabor[oó]|revis[oó]|aprob[oó]|elaboraci[oó]n|c[aá]lculos|convenciones|(elaborado|revisado|aprobado) por"
-            + "|(fecha de |[uú]ltima )?(corte|actualizaci[oó]n|consulta|publicaci[oó]n)|actualizado"
-            + "|(prepared|reviewed|approved) by|(last )?updated|data from database)( ?\\d{1,2})? ?:");
-    private static final Pattern MARKED_NOTE = Pattern.compile("(?iu)[*†¹²³©]|(\\(\\w{1,2}\\)|\\d{1,2}/) |(pr?|e|n\\.?d\\.?|\\.{2,3}) ?[:=]"
-            + "|(pr? |cifras? |datos? ){1,2}(provisional|preliminar)|(actualizado|generado|descargado|consultado) (el|a|en|del?|desde) |(downloaded|retrieved) (from|on) "
-            + "|elaborado por |elaboraci[oó]n propia|(cifras|valores) en (miles|millones)|(fuente|nota|source|note)s?(\\.|$)");
+    private static final Pattern LABELLED_NOTE =
+            Pattern.compile("(?iu)\\P{L}{0,4}(fuentes?|notas?|sources?|notes?|observaci[oó]n(es)?"
+                    + "|elabor[oó]|revis[oó]|aprob[oó]|elaboraci[oó]n|c[aá]lculos|convenciones|(elaborado|revisado|aprobado) por"
+                    + "|(fecha de |[uú]ltima )?(corte|actualizaci[oó]n|consulta|publicaci[oó]n)|actualizado"
+                    + "|(prepared|reviewed|approved) by|(last )?updated|data from database)( ?\\d{1,2})? ?:");
+    private static final Pattern MARKED_NOTE = Pattern.compile(
+            "(?iu)[*†¹²³©]|(\\(\\w{1,2}\\)|\\d{1,2}/) |(pr?|e|n\\.?d\\.?|\\.{2,3}) ?[:=]"
+                    + "|(pr? |cifras? |datos? ){1,2}(provisional|preliminar)|(actualizado|generado|descargado|consultado) (el|a|en|del?|desde) |(downloaded|retrieved) (from|on) "
+                    + "|elaborado por |elaboraci[oó]n propia|(cifras|valores) en (miles|millones)|(fuente|nota|source|note)s?(\\.|$)");
     private static final Pattern SENTENCE_END = Pattern.compile(" (\\p{Ll}{5,}|\\d{4})\\.$");
     private static final int WORDS_IN_SENTENCE = 6;
 
@@ -29,7 +32,11 @@ final class NonDataRows {
         if (!TOTAL.matcher(row.words()).matches()) {
             return false;
         }
-        List<String> others = row.typedCells().skip(row.firstColumn() + 1L).filter(it -> !it.blank() && !it.copy()).map(Cell::text).toList();
+        List<String> others = row.typedCells()
+                .skip(row.firstColumn() + 1L)
+                .filter(it -> !it.blank() && !it.copy())
+                .map(Cell::text)
+                .toList();
         long words = others.stream().filter(WORDS.asMatchPredicate()).count();
         return others.stream().noneMatch(IDENTIFIER.asPredicate()) && (words == 0 || words == 1 && others.size() > 1);
     }
@@ -37,8 +44,12 @@ final class NonDataRows {
     /** A note or a subtitle anywhere in the table: one text that is labelled as a note or merged across all columns. */
     static boolean isNote(Line row, int width) {
         int first = row.firstColumn();
-        boolean across = width - first > 1 && row.typed(width - 1).copy() && row.cell(width - 1).equals(row.cell(first));
-        return (across || LABELLED_NOTE.matcher(row.words()).lookingAt()) && row.hasOwnValue(first) && row.filled() == 1;
+        boolean across = width - first > 1
+                && row.typed(width - 1).copy()
+                && row.cell(width - 1).equals(row.cell(first));
+        return (across || LABELLED_NOTE.matcher(row.words()).lookingAt())
+                && row.hasOwnValue(first)
+                && row.filled() == 1;
     }
 
     /** The index of the first of the footnotes that end the rows, or their number if there are none. */
@@ -65,7 +76,12 @@ final class NonDataRows {
         if (LABELLED_NOTE.matcher(text).lookingAt()) {
             return afterGap || shorterThanData || row.filled() == 1 || text.endsWith(":");
         }
-        boolean sentence = afterGap && text.split(" ").length >= WORDS_IN_SENTENCE && SENTENCE_END.matcher(text).find();
-        return row.filled() == 1 && (sentence || (afterGap || shorterThanData) && MARKED_NOTE.matcher(text).lookingAt());
+        boolean sentence = afterGap
+                && text.split(" ").length >= WORDS_IN_SENTENCE
+                && SENTENCE_END.matcher(text).find();
+        return row.filled() == 1
+                && (sentence
+                        || (afterGap || shorterThanData)
+                                && MARKED_NOTE.matcher(text).lookingAt());
     }
 }

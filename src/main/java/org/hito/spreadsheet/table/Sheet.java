@@ -113,7 +113,11 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
 
         /** This row with the other columns emptied. */
         Line keeping(IntPredicate columns) {
-            return of(number, IntStream.range(0, width()).mapToObj(it -> columns.test(it) ? stored(it) : Cell.EMPTY).toList());
+            return of(
+                    number,
+                    IntStream.range(0, width())
+                            .mapToObj(it -> columns.test(it) ? stored(it) : Cell.EMPTY)
+                            .toList());
         }
 
         public List<String> cells() {

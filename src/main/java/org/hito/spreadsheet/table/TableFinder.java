@@ -100,7 +100,8 @@ final class TableFinder {
     private boolean startsTable(Line row, Line top, boolean startsLikeHeading) {
         if (startsLikeHeading) {
             int score = finder.score(row);
-            return score > 1 && score * 2L > row.filled() || row.words().equals(top.words()) && hasYear(top) && hasYear(row);
+            return score > 1 && score * 2L > row.filled()
+                    || row.words().equals(top.words()) && hasYear(top) && hasYear(row);
         }
         return row.firstColumn() > 0 && row.firstColumn() == top.firstColumn() && onlyYears(row) && onlyYears(top);
     }
@@ -122,7 +123,9 @@ final class TableFinder {
         });
         List<Line> spread = Headings.spread(onlyColumns(used, headings));
         List<String> header = Headings.joined(spread, used.length(), known);
-        grid.remarks().stream().filter(it -> read.contains(it.line()) || it.kind() == Kind.SCALED).forEach(left::add);
+        grid.remarks().stream()
+                .filter(it -> read.contains(it.line()) || it.kind() == Kind.SCALED)
+                .forEach(left::add);
         grid.hiddenColumns().stream()
                 .filter(used::get)
                 .map(it -> header.get(it).isEmpty() ? Sheet.letter(it) : header.get(it))
@@ -133,7 +136,8 @@ final class TableFinder {
     /** Empties the columns that only widen their neighbour by being merged with it. */
     private static List<Line> onlyColumns(BitSet used, List<Line> rows) {
         return rows.stream()
-                .map(row -> IntStream.range(0, row.width()).allMatch(it -> used.get(it) || row.cell(it).isEmpty())
+                .map(row -> IntStream.range(0, row.width())
+                                .allMatch(it -> used.get(it) || row.cell(it).isEmpty())
                         ? row
                         : row.keeping(used::get))
                 .toList();

@@ -65,7 +65,10 @@ public record Workbook(List<Grid> grids) {
         return grids.stream()
                 .filter(it -> it.name().strip().equalsIgnoreCase(name))
                 .findFirst()
-                .or(() -> grids.stream().limit(position).skip(Math.max(0, position - 1)).findFirst())
+                .or(() -> grids.stream()
+                        .limit(position)
+                        .skip(Math.max(0, position - 1))
+                        .findFirst())
                 .orElseThrow(() -> new BadInput("problem.sheet-unknown", name, String.join(", ", names())));
     }
 

@@ -34,7 +34,12 @@ public class Imports {
     private final ImportProgress progress;
     private final TransactionTemplate transaction;
 
-    Imports(SheetReader reader, UploadStore store, RememberedLayouts layouts, ImportProgress progress, TransactionTemplate transaction) {
+    Imports(
+            SheetReader reader,
+            UploadStore store,
+            RememberedLayouts layouts,
+            ImportProgress progress,
+            TransactionTemplate transaction) {
         this.reader = reader;
         this.store = store;
         this.layouts = layouts;
@@ -49,7 +54,11 @@ public class Imports {
 
     /** For the API: stores the files and runs {@code preview} in the same transaction, so that a rejection stores nothing. */
     public <T> T store(
-            Importer importer, @Nullable UUID scope, List<UploadedFile> files, Answers answers, BiFunction<Upload, ImportProgress.Task, T> preview) {
+            Importer importer,
+            @Nullable UUID scope,
+            List<UploadedFile> files,
+            Answers answers,
+            BiFunction<Upload, ImportProgress.Task, T> preview) {
         try (ImportProgress.Task task = progress.begin(UploadedFile.names(files))) {
             Upload upload = new Upload(UUID.randomUUID(), scope, files, read(importer, scope, files, answers));
             return inTransaction(() -> {
@@ -69,7 +78,10 @@ public class Imports {
             Optional<Answers> remembered = layouts.find(importer, proposed);
             Mapping mapping = remembered.map(proposed::with).orElse(proposed);
             boolean understood = mapping.settled()
-                    && (remembered.isPresent() ? sameNumberColumns(proposed.sheet(), mapping.sheet()) : mapping.sheets().stream().allMatch(it -> it.unusedColumns().isEmpty()));
+                    && (remembered.isPresent()
+                            ? sameNumberColumns(proposed.sheet(), mapping.sheet())
+                            : mapping.sheets().stream()
+                                    .allMatch(it -> it.unusedColumns().isEmpty()));
             Upload upload = new Upload(UUID.randomUUID(), scope, files, mapping);
             return inTransaction(() -> {
                 store.add(importer, upload);
@@ -97,7 +109,8 @@ public class Imports {
         List<UploadedFile> files = store.files(id);
         parsers.acquireUninterruptibly();
         try {
-            return new Upload(id, stored.scope(), files, map(schema, files, answers == null ? stored.answers() : answers));
+            return new Upload(
+                    id, stored.scope(), files, map(schema, files, answers == null ? stored.answers() : answers));
         } finally {
             parsers.release();
         }

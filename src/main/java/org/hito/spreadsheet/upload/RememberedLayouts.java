@@ -32,12 +32,14 @@ class RememberedLayouts {
     /** Ignores a layout with a field that the importer no longer offers. */
     Optional<Answers> find(Importer importer, Mapping mapping) {
         return key(mapping)
-                .flatMap(key -> jdbc.sql("SELECT answers FROM spreadsheet_layout WHERE person = ? AND importer = ? AND headings = ?")
+                .flatMap(key -> jdbc.sql(
+                                "SELECT answers FROM spreadsheet_layout WHERE person = ? AND importer = ? AND headings = ?")
                         .params(actor.person(), importer.name(), key)
                         .query((row, n) -> json.readValue(row.getString("answers"), Answers.class))
                         .optional())
                 .filter(answers -> answers.columns().orElse(List.of()).stream()
-                        .allMatch(it -> it.isEmpty() || mapping.sheet().target().field(it).isPresent()));
+                        .allMatch(it -> it.isEmpty()
+                                || mapping.sheet().target().field(it).isPresent()));
     }
 
     void remember(Importer importer, Mapping mapping) {
@@ -51,13 +53,16 @@ class RememberedLayouts {
     }
 
     private static Answers layout(Mapping mapping) {
-        return mapping.answers().only(mapping.schema().rememberedQuestions()::contains).withColumns(mapping.sheet().fieldKeys());
+        return mapping.answers()
+                .only(mapping.schema().rememberedQuestions()::contains)
+                .withColumns(mapping.sheet().fieldKeys());
     }
 
     private static Optional<String> key(Mapping mapping) {
         if (!mapping.singleSheet() || mapping.sheet().sheet().headingRow() == 0) {
             return Optional.empty();
         }
-        return Optional.of(Sha256.hex(mapping.sheet().sheet().header().stream().map(PlainName::of).collect(Collectors.joining("\n"))));
+        return Optional.of(Sha256.hex(
+                mapping.sheet().sheet().header().stream().map(PlainName::of).collect(Collectors.joining("\n"))));
     }
 }

@@ -25,7 +25,12 @@ public class UploadForm {
      * @param uploadPage checks the permission, fills the model and returns the name of the view
      */
     public String submit(
-            Importer importer, @Nullable UUID scope, Supplier<List<UploadedFile>> files, Model model, HttpServletResponse response, Supplier<String> uploadPage) {
+            Importer importer,
+            @Nullable UUID scope,
+            Supplier<List<UploadedFile>> files,
+            Model model,
+            HttpServletResponse response,
+            Supplier<String> uploadPage) {
         try {
             return "redirect:" + imports.start(importer, scope, files.get());
         } catch (ProblemException rejection) {

@@ -38,19 +38,34 @@ public class UploadStore {
     }
 
     void add(Importer importer, Upload upload) {
-        jdbc.sql("DELETE FROM spreadsheet_upload WHERE person = ? AND importer = ? AND scope IS NOT DISTINCT FROM CAST(? AS uuid)")
+        jdbc.sql(
+                        "DELETE FROM spreadsheet_upload WHERE person = ? AND importer = ? AND scope IS NOT DISTINCT FROM CAST(? AS uuid)")
                 .params(actor.person(), importer.name())
                 .param(upload.scope())
                 .update();
-        jdbc.sql("INSERT INTO spreadsheet_upload (id, person, importer, at, answers, summary, scope) VALUES (?, ?, ?, ?, ?, ?, ?)")
-                .params(upload.id(), actor.person(), importer.name(), Timestamp.from(clock.instant()), answersJson(upload), summaryJson(upload))
+        jdbc.sql(
+                        "INSERT INTO spreadsheet_upload (id, person, importer, at, answers, summary, scope) VALUES (?, ?, ?, ?, ?, ?, ?)")
+                .params(
+                        upload.id(),
+                        actor.person(),
+                        importer.name(),
+                        Timestamp.from(clock.instant()),
+                        answersJson(upload),
+                        summaryJson(upload))
                 .param(upload.scope())
                 .update();
         List<UploadedFile> files = upload.files();
         jdbc.sql("INSERT INTO spreadsheet_upload_file (upload, position, name, content) VALUES :rows")
-                .param("rows", IntStream.range(0, files.size())
-                        .mapToObj(it -> new Object[] {upload.id(), it, files.get(it).name(), files.get(it).content()})
-                        .toList())
+                .param(
+                        "rows",
+                        IntStream.range(0, files.size())
+                                .mapToObj(it -> new Object[] {
+                                    upload.id(),
+                                    it,
+                                    files.get(it).name(),
+                                    files.get(it).content()
+                                })
+                                .toList())
                 .update();
     }
 
@@ -66,7 +81,8 @@ public class UploadStore {
     Stored get(Importer importer, UUID id) {
         return jdbc.sql("SELECT scope, answers FROM spreadsheet_upload WHERE id = ? AND person = ? AND importer = ?")
                 .params(id, actor.person(), importer.name())
-                .query((row, n) -> new Stored(row.getObject("scope", UUID.class), json.readValue(row.getString("answers"), Answers.class)))
+                .query((row, n) -> new Stored(
+                        row.getObject("scope", UUID.class), json.readValue(row.getString("answers"), Answers.class)))
                 .optional()
                 .orElseThrow(UploadStore::notFound);
     }
@@ -98,7 +114,11 @@ public class UploadStore {
 
     /** Returns whether the upload existed. Of two concurrent confirmations, only one gets true. */
     public boolean delete(@Nullable UUID id) {
-        return jdbc.sql("DELETE FROM spreadsheet_upload WHERE id = ? AND person = ?").param(id).param(actor.person()).update() > 0;
+        return jdbc.sql("DELETE FROM spreadsheet_upload WHERE id = ? AND person = ?")
+                        .param(id)
+                        .param(actor.person())
+                        .update()
+                > 0;
     }
 
     /** Deletes the uploads of all users. An erasure needs this, because any file may name the erased person. */
@@ -108,7 +128,9 @@ public class UploadStore {
 
     @OnTheHour
     public void deleteExpired() {
-        jdbc.sql("DELETE FROM spreadsheet_upload WHERE at < ?").param(Timestamp.from(clock.instant().minus(RETENTION))).update();
+        jdbc.sql("DELETE FROM spreadsheet_upload WHERE at < ?")
+                .param(Timestamp.from(clock.instant().minus(RETENTION)))
+                .update();
     }
 
     private String answersJson(Upload upload) {

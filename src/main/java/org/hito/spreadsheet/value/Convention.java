@@ -59,17 +59,22 @@ public final class Convention<C> {
         for (String text : texts) {
             Map<C, V> values = parse(text, options, parser);
             if (!values.isEmpty()) {
-                options.stream().filter(it -> !values.containsKey(it)).forEach(it -> failures.merge(it, 1, Integer::sum));
+                options.stream()
+                        .filter(it -> !values.containsKey(it))
+                        .forEach(it -> failures.merge(it, 1, Integer::sum));
             }
             if (ambiguous.isEmpty() && Set.copyOf(values.values()).size() > 1) {
                 ambiguous = text;
             }
         }
-        C chosen = answer != null ? answer : Collections.min(options, Comparator.comparing(it -> failures.getOrDefault(it, 0)));
+        C chosen = answer != null
+                ? answer
+                : Collections.min(options, Comparator.comparing(it -> failures.getOrDefault(it, 0)));
         if (ambiguous.isEmpty() && failures.isEmpty()) {
             return of(chosen, Basis.IRRELEVANT);
         }
-        List<C> fitting = options.stream().filter(it -> !failures.containsKey(it)).toList();
+        List<C> fitting =
+                options.stream().filter(it -> !failures.containsKey(it)).toList();
         Basis unanswered = ambiguous.isEmpty() || fitting.size() == 1 ? Basis.SETTLED : Basis.ASSUMED;
         Map<C, V> values = parse(ambiguous, fitting.size() > 1 ? fitting : options, parser);
         return new Convention<>(chosen, answer != null ? Basis.ANSWERED : unanswered, ambiguous, locale -> {

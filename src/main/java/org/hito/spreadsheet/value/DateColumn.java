@@ -1,6 +1,5 @@
 package org.hito.spreadsheet.value;
 
-import org.hito.form.typed.Marks;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DateRange;
+import org.hito.form.typed.Marks;
 import org.hito.form.typed.PeriodKind;
 import org.hito.form.typed.TypedDay;
 import org.hito.form.typed.TypedPeriod;
@@ -29,7 +29,8 @@ public final class DateColumn {
     }
 
     /** Unless it is answered or settled, the day comes first, {@code 2025-2} is a month and {@code 2025-II} is a quarter. */
-    public static DateColumn of(String heading, List<Cell> cells, @Nullable DateOrder order, @Nullable PeriodKind kind) {
+    public static DateColumn of(
+            String heading, List<Cell> cells, @Nullable DateOrder order, @Nullable PeriodKind kind) {
         List<String> texts = cells.stream()
                 .filter(it -> it.date() == null)
                 .map(Cell::text)
@@ -48,8 +49,9 @@ public final class DateColumn {
 
     private static Convention<PeriodKind> decideKind(String heading, List<String> texts, @Nullable PeriodKind answer) {
         Map<TypedPeriod.Numeral, List<String>> numbered = new EnumMap<>(TypedPeriod.Numeral.class);
-        texts.forEach(text -> TypedPeriod.numeral(text)
-                .ifPresent(it -> numbered.computeIfAbsent(it, key -> new ArrayList<>()).add(text)));
+        texts.forEach(
+                text -> TypedPeriod.numeral(text).ifPresent(it -> numbered.computeIfAbsent(it, key -> new ArrayList<>())
+                        .add(text)));
         List<String> periods = numbered.values().stream().flatMap(List::stream).toList();
         List<PeriodKind> options = numbered.keySet().equals(Set.of(TypedPeriod.Numeral.ROMAN))
                 ? List.of(PeriodKind.QUARTER, PeriodKind.SEMESTER)
@@ -73,7 +75,12 @@ public final class DateColumn {
     }
 
     private static boolean inOneYear(List<String> periods) {
-        return periods.stream().flatMap(it -> anyReading(it).stream()).map(it -> it.last().getYear()).distinct().count() == 1;
+        return periods.stream()
+                        .flatMap(it -> anyReading(it).stream())
+                        .map(it -> it.last().getYear())
+                        .distinct()
+                        .count()
+                == 1;
     }
 
     /** Whether the cell is a date or a period under any convention. */
@@ -102,7 +109,9 @@ public final class DateColumn {
             return Reading.of(new DateRange(first, stored), false);
         }
         // A workbook stores January (2025.1) and October (2025.10) as the same number.
-        if (cell.number() != null && periodKind.value() == PeriodKind.MONTH && cell.text().endsWith(".1")) {
+        if (cell.number() != null
+                && periodKind.value() == PeriodKind.MONTH
+                && cell.text().endsWith(".1")) {
             return Reading.unread(cell, ValueError.NOT_A_DATE);
         }
         String text = Marks.strip(cell.text());

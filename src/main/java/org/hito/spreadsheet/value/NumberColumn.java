@@ -1,6 +1,5 @@
 package org.hito.spreadsheet.value;
 
-import org.hito.form.typed.Marks;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.form.typed.DecimalSign;
+import org.hito.form.typed.Marks;
 import org.hito.form.typed.TypedNumber;
 import org.hito.spreadsheet.table.Cell;
 import org.jspecify.annotations.Nullable;
@@ -37,14 +37,23 @@ public final class NumberColumn {
                 .map(Cell::text)
                 .filter(it -> it.contains(".") || it.contains(","))
                 .toList();
-        DecimalSign preferred = numbers(texts).filter(NumberText::isAmbiguous).findFirst().map(NumberText::unusedSign).orElse(DecimalSign.COMMA);
+        DecimalSign preferred = numbers(texts)
+                .filter(NumberText::isAmbiguous)
+                .findFirst()
+                .map(NumberText::unusedSign)
+                .orElse(DecimalSign.COMMA);
         Convention<DecimalSign> decimal = Convention.decide(
                 texts,
-                Stream.of(preferred, DecimalSign.COMMA, DecimalSign.POINT).distinct().toList(),
+                Stream.of(preferred, DecimalSign.COMMA, DecimalSign.POINT)
+                        .distinct()
+                        .toList(),
                 answer,
                 (text, sign) -> NumberText.of(text).flatMap(it -> it.value(sign)),
                 ValueText::number);
-        return new NumberColumn(decimal, decimal.assumed() && numbers(texts).noneMatch(it -> it.readings().count() == 1));
+        return new NumberColumn(
+                decimal,
+                decimal.assumed()
+                        && numbers(texts).noneMatch(it -> it.readings().count() == 1));
     }
 
     private static Stream<NumberText> numbers(List<String> texts) {
@@ -74,7 +83,8 @@ public final class NumberColumn {
         BigDecimal value = exact.value();
         return value == null || value.scale() <= DECIMALS
                 ? exact
-                : new Reading<>(TypedNumber.plain(value.setScale(DECIMALS, RoundingMode.HALF_UP)), null, true, exact.marked());
+                : new Reading<>(
+                        TypedNumber.plain(value.setScale(DECIMALS, RoundingMode.HALF_UP)), null, true, exact.marked());
     }
 
     private Reading<BigDecimal> exact(Cell cell, String unit) {
@@ -93,7 +103,8 @@ public final class NumberColumn {
             return Reading.unread(cell, text.isValid() ? ValueError.OTHER_DECIMAL_SIGN : ValueError.NOT_A_NUMBER);
         }
         return text.powerOfTen(unit)
-                .map(it -> Reading.of(TypedNumber.plain(value.get().scaleByPowerOfTen(it)), Marks.isMarked(cell.text())))
+                .map(it ->
+                        Reading.of(TypedNumber.plain(value.get().scaleByPowerOfTen(it)), Marks.isMarked(cell.text())))
                 .orElseGet(() -> Reading.unread(cell, ValueError.OTHER_UNIT));
     }
 

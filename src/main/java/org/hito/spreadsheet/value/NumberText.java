@@ -1,6 +1,5 @@
 package org.hito.spreadsheet.value;
 
-import org.hito.form.typed.Marks;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.Set;
@@ -8,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.form.typed.DecimalSign;
+import org.hito.form.typed.Marks;
 import org.hito.form.typed.TypedNumber;
 import org.hito.form.typed.TypedQuantity;
 import org.jspecify.annotations.Nullable;

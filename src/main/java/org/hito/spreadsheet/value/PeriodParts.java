@@ -1,7 +1,5 @@
 package org.hito.spreadsheet.value;
 
-import org.hito.form.typed.TypedPeriod;
-import org.hito.form.typed.Marks;
 import java.time.YearMonth;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -16,7 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.typed.DateRange;
+import org.hito.form.typed.Marks;
 import org.hito.form.typed.PeriodKind;
+import org.hito.form.typed.TypedPeriod;
 import org.hito.platform.PlainName;
 import org.hito.spreadsheet.table.Cell;
 
@@ -64,7 +64,8 @@ public final class PeriodParts {
         List<Cell> parts = new ArrayList<>();
         for (int i = 0; i < cells.size(); i++) {
             Cell cell = cells.get(i);
-            Optional<Integer> asYear = TypedPeriod.wholeYear(GROUPED_YEAR.matcher(cell.text()).replaceFirst("$1$2"));
+            Optional<Integer> asYear =
+                    TypedPeriod.wholeYear(GROUPED_YEAR.matcher(cell.text()).replaceFirst("$1$2"));
             if (year.isEmpty() && asYear.isPresent()) {
                 year = asYear;
             } else if (DAY_HEADINGS.contains(PlainName.of(headings.get(i))) && !DateColumn.isDate(cell)) {
@@ -113,7 +114,8 @@ public final class PeriodParts {
         // An unreadable part sorts first, which makes the whole period unreadable.
         return parts.stream()
                 .map(it -> inYear(year, it))
-                .min(Comparator.comparing(it -> DateColumn.anyReading(it.text()).map(PeriodParts::days).orElse(0L)))
+                .min(Comparator.comparing(it ->
+                        DateColumn.anyReading(it.text()).map(PeriodParts::days).orElse(0L)))
                 .filter(DateColumn::isDate);
     }
 
@@ -132,7 +134,9 @@ public final class PeriodParts {
     }
 
     private static Cell withMarkOf(List<Cell> cells, Cell period) {
-        return cells.stream().map(Cell::text).anyMatch(Marks::isMarked) ? Cell.of(Marks.strip(period.text()) + "*") : period;
+        return cells.stream().map(Cell::text).anyMatch(Marks::isMarked)
+                ? Cell.of(Marks.strip(period.text()) + "*")
+                : period;
     }
 
     private static Cell unreadable(List<Cell> cells) {

@@ -105,7 +105,8 @@ class FormGrids {
             throw new BadInput("problem.grid-source");
         }
         // Pasted cells are separated by tabs or semicolons, never by commas, because names contain commas.
-        return rows.read(list, existing, file == null ? UploadedFile.pasted("sep=;\n" + pasted) : UploadedFile.of(file));
+        return rows.read(
+                list, existing, file == null ? UploadedFile.pasted("sep=;\n" + pasted) : UploadedFile.of(file));
     }
 
     /** Blank rows are dropped. New rows get indexes beyond any that a page sends; reading the parameters closes the gap. */

@@ -2,7 +2,6 @@ package org.hito.admin.takeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.hito.platform.web.Csv;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.hito.journey.ApiClient;
+import org.hito.platform.web.Csv;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,10 @@ class TakeEverythingTest {
                 .anyMatch(it -> csv(files, it).lines().count() == 1)
                 .isNotEmpty()
                 .allSatisfy(it -> assertThat(csv(files, it))
-                        .startsWith("\ufeff" + Csv.line(it.path("columns").findValuesAsString("name").toArray())));
+                        .startsWith("\ufeff"
+                                + Csv.line(it.path("columns")
+                                        .findValuesAsString("name")
+                                        .toArray())));
         assertThat(text(files, "logos/taken.png")).isEqualTo("abc");
         assertThat(text(files, "csv/person.csv")).containsPattern("\"true\",\"\\d{4}-\\d\\d-\\d\\dT[^\"]+Z\"");
         assertThat(JsonMapper.shared().readTree(files.get("json/history.json"))).isNotEmpty();

@@ -119,7 +119,12 @@ class ActorGridTest {
                         .param("_tick.actors", "constituted"));
 
         assertThat(page)
-                .contains("Filas agregadas: 3", "Teléfono (E)", "«Afiliados»", "Se omitió «" + firm + "»", "«&lt;b&gt;otro&lt;/b&gt;»")
+                .contains(
+                        "Filas agregadas: 3",
+                        "Teléfono (E)",
+                        "«Afiliados»",
+                        "Se omitió «" + firm + "»",
+                        "«&lt;b&gt;otro&lt;/b&gt;»")
                 .contains("Elegible: 1 · Faltan datos: 2 · No elegible: 1");
     }
 
@@ -133,7 +138,8 @@ class ActorGridTest {
 
     @Test
     void pastedRowsNameWhatTheyLoseOnceWithACount() {
-        String pasted = """
+        String pasted =
+                """
                 Nombre\tEslabones de la cadena\tMunicipio
                 Uno\tMaquinaria y equipo; Infraestructura\t#N/A
                 Dos\t\t#N/A

@@ -35,7 +35,8 @@ class TypedDayTest {
         "2025 S2, 2025-12-31"
     })
     void a_day_is_read_however_it_is_written(String typed, LocalDate day) {
-        assertThat(TypedDay.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::last)).contains(day);
+        assertThat(TypedDay.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::last))
+                .contains(day);
     }
 
     @ParameterizedTest
@@ -48,7 +49,8 @@ class TypedDayTest {
         "15/03/2025, 2025-03-15"
     })
     void what_begins_in_a_period_begins_with_it(String typed, LocalDate day) {
-        assertThat(TypedDay.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::first)).contains(day);
+        assertThat(TypedDay.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::first))
+                .contains(day);
     }
 
     @ParameterizedTest
@@ -65,6 +67,7 @@ class TypedDayTest {
                 "3er semestre 2025"
             })
     void what_is_no_day_is_none(String typed) {
-        assertThat(TypedDay.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::last)).isEmpty();
+        assertThat(TypedDay.read(typed, DateOrder.DMY, PeriodKind.MONTH).map(DateRange::last))
+                .isEmpty();
     }
 }

@@ -23,8 +23,17 @@ class ContactExportsTest {
     private static final String TOMAS = "Tomás Ibáñez Roa <tomas@example.org>";
 
     @ParameterizedTest
-    @ValueSource(strings = {"outlook-contacts-spanish.csv", "google-contacts.csv", "four-name-columns.csv",
-        "contacts/outlook-english.csv", "contacts/outlook-spanish.csv", "contacts/google-old.csv", "contacts/google-new.csv", "contacts/google-spanish.csv"})
+    @ValueSource(
+            strings = {
+                "outlook-contacts-spanish.csv",
+                "google-contacts.csv",
+                "four-name-columns.csv",
+                "contacts/outlook-english.csv",
+                "contacts/outlook-spanish.csv",
+                "contacts/google-old.csv",
+                "contacts/google-new.csv",
+                "contacts/google-spanish.csv"
+            })
     void readsEveryPartOfTheNameAndTheFirstAddress(String file) throws IOException {
         assertThat(sample(file)).containsExactly(INES, TOMAS);
     }
@@ -41,7 +50,10 @@ class ContactExportsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             Segundo apellido;Primer apellido;Segundo nombre;Primer nombre | Peña;Quiroga;María;Inés | Inés María Quiroga Peña
             Nombres;Primer apellido;Segundo apellido | Ana;García;García | Ana García García
             Nombre;Apellidos | Inés Quiroga Peña;QUIROGA PENA | Inés Quiroga Peña
@@ -61,13 +73,15 @@ class ContactExportsTest {
 
     @Test
     void aGivenNameMayEqualTheSurname() {
-        assertThat(read("Nombres;Apellidos\nJuan Martín;Martín\nAna;Ruiz")).containsExactly("Juan Martín Martín <>", "Ana Ruiz <>");
+        assertThat(read("Nombres;Apellidos\nJuan Martín;Martín\nAna;Ruiz"))
+                .containsExactly("Juan Martín Martín <>", "Ana Ruiz <>");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Total: 2 personas", "Total de personas: 2", "Fuente: Cámara de comercio"})
     void aClosingLineIsNobody(String line) {
-        assertThat(read("Nombre;Correo\nAna Ruiz;ana@example.org\nEva Mora;\n" + line)).containsExactly("Ana Ruiz <ana@example.org>", "Eva Mora <>");
+        assertThat(read("Nombre;Correo\nAna Ruiz;ana@example.org\nEva Mora;\n" + line))
+                .containsExactly("Ana Ruiz <ana@example.org>", "Eva Mora <>");
     }
 
     @Test
@@ -90,11 +104,13 @@ class ContactExportsTest {
         texts.setBasename("i18n/identity-invitation");
         texts.setDefaultEncoding("UTF-8");
         texts.setFallbackToSystemLocale(false);
-        Mapping mapping = Mapping.of(new PeopleSchema(texts), List.of(new SheetReader().open("people.csv", csv)), Answers.NONE);
+        Mapping mapping =
+                Mapping.of(new PeopleSchema(texts), List.of(new SheetReader().open("people.csv", csv)), Answers.NONE);
         assertThat(mapping.problems()).isEmpty();
         return mapping.sheet().sheet().lines().stream()
                 .map(it -> new PersonRow(mapping.sheet(), it))
-                .map(it -> it.name() + " <" + it.addresses().stream().findFirst().orElse("") + ">")
+                .map(it ->
+                        it.name() + " <" + it.addresses().stream().findFirst().orElse("") + ">")
                 .toList();
     }
 }

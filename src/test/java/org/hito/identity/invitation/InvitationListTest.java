@@ -69,10 +69,7 @@ class InvitationListTest {
                 .getContentAsString(StandardCharsets.UTF_8);
         String id = JsonPath.read(read, "$.id");
         mvc.perform(get("/invitations/lists/" + id).with(as.visitor("admin")))
-                .andExpect(content()
-                        .string(allOf(
-                                containsString("Crear 2 enlaces"),
-                                containsString("«Total: 5»"))));
+                .andExpect(content().string(allOf(containsString("Crear 2 enlaces"), containsString("«Total: 5»"))));
 
         String links = mvc.perform(
                         post("/invitations/lists/" + id + "/send").with(csrf()).with(as.visitor("admin")))
@@ -117,19 +114,33 @@ class InvitationListTest {
         sample("second-sheet-people.xlsx", "")
                 .andExpect(jsonPath("$.ready.length()").value(1))
                 .andExpect(jsonPath("$.warnings[?(@.code == 'SHEET')].text").value(hasItem(containsString("Equipo"))));
-        sample("second-sheet-people.xlsx", "?sheet=Equipo").andExpect(jsonPath("$.ready[1].displayName").value("Olga Zuleta Mar"));
+        sample("second-sheet-people.xlsx", "?sheet=Equipo")
+                .andExpect(jsonPath("$.ready[1].displayName").value("Olga Zuleta Mar"));
     }
 
     @ParameterizedTest
-    @CsvSource({"hidden-row.xlsx,HIDDEN_ROW", "google-contacts.csv,FURTHER_ADDRESSES", "google-contacts.csv,UNUSED_COLUMN"})
+    @CsvSource({
+        "hidden-row.xlsx,HIDDEN_ROW",
+        "google-contacts.csv,FURTHER_ADDRESSES",
+        "google-contacts.csv,UNUSED_COLUMN"
+    })
     void namesWhatIsHiddenOrUnused(String file, String code) throws Exception {
         sample(file, "").andExpect(jsonPath("$.warnings[*].code").value(hasItem(code)));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"excel-97.xls", "html-saved-as.xls", "libreoffice.ods", "strict-ooxml.xlsx", "line-break-in-name.xlsx"})
+    @ValueSource(
+            strings = {
+                "excel-97.xls",
+                "html-saved-as.xls",
+                "libreoffice.ods",
+                "strict-ooxml.xlsx",
+                "line-break-in-name.xlsx"
+            })
     void readsEveryFormat(String file) throws Exception {
-        sample(file, "?columns=NAME").andExpect(jsonPath("$.ready").isNotEmpty()).andExpect(jsonPath("$.wrong").isEmpty());
+        sample(file, "?columns=NAME")
+                .andExpect(jsonPath("$.ready").isNotEmpty())
+                .andExpect(jsonPath("$.wrong").isEmpty());
     }
 
     @Test
@@ -144,20 +155,30 @@ class InvitationListTest {
         String list = brought("Nombre;Rol\n" + "Nadia Sinrol;Tesorera\n".repeat(824))
                 .andExpect(jsonPath("$.problems.length()").value(1))
                 .andExpect(jsonPath("$.problems[0].count").value(824))
-                .andReturn().getResponse().getHeader("Location");
+                .andReturn()
+                .getResponse()
+                .getHeader("Location");
 
         sample("unclosed-quote-actors.csv", "").andExpect(status().isBadRequest());
         mvc.perform(post(list + "/send").with(as.person("admin"))).andExpect(status().isConflict());
 
-        assertThat(Answer.of(mvc, 200, get(list.replace("/api/invitation-lists", "/invitations/lists")).with(as.visitor("admin"))))
+        assertThat(Answer.of(
+                        mvc,
+                        200,
+                        get(list.replace("/api/invitation-lists", "/invitations/lists"))
+                                .with(as.visitor("admin"))))
                 .containsOnlyOnce("«Tesorera» no es un rol");
     }
 
     @Test
     void equalMailboxNamesGetNumberedUsernames() throws Exception {
         String box = "info" + UUID.randomUUID();
-        String list = brought("Nombre;Correo\nUno Buzón;%1$s@a.example\nDos Buzón;%1$s@b.example\nTres Buzón;%1$s@c.example".formatted(box))
-                .andReturn().getResponse().getHeader("Location");
+        String list = brought(
+                        "Nombre;Correo\nUno Buzón;%1$s@a.example\nDos Buzón;%1$s@b.example\nTres Buzón;%1$s@c.example"
+                                .formatted(box))
+                .andReturn()
+                .getResponse()
+                .getHeader("Location");
 
         mvc.perform(post(list + "/send").with(as.person("admin")))
                 .andExpect(jsonPath("$..username").value(org.hamcrest.Matchers.contains(box, box + 2, box + 3)));
@@ -170,24 +191,32 @@ class InvitationListTest {
         String list = brought("Nombre\n" + name).andReturn().getResponse().getHeader("Location");
         mvc.perform(post(list + "/send").with(as.person("admin"))).andExpect(status().isCreated());
         UUID person = jdbc.queryForObject("SELECT id FROM person WHERE display_name = ?", UUID.class, name);
-        mvc.perform(delete("/api/invitations/{id}", person).with(as.person("admin"))).andExpect(status().is2xxSuccessful());
+        mvc.perform(delete("/api/invitations/{id}", person).with(as.person("admin")))
+                .andExpect(status().is2xxSuccessful());
 
-        byte[] export = mvc.perform(get(page + "?export=xlsx").with(as.visitor("admin"))).andReturn().getResponse().getContentAsByteArray();
+        byte[] export = mvc.perform(get(page + "?export=xlsx").with(as.visitor("admin")))
+                .andReturn()
+                .getResponse()
+                .getContentAsByteArray();
 
-        upload("export.xlsx", export, "").andExpect(jsonPath("$.known[*].displayName").value(hasItem(name)));
+        upload("export.xlsx", export, "")
+                .andExpect(jsonPath("$.known[*].displayName").value(hasItem(name)));
     }
 
     @Test
     void aListStoredByAnEarlierVersionStillOpens(@Autowired JdbcTemplate jdbc) throws Exception {
         UUID id = UUID.randomUUID();
-        jdbc.execute("""
+        jdbc.execute(
+                """
                 CREATE TEMPORARY TABLE invitation_list AS
                 SELECT '%s'::uuid AS id, id AS brought_by, 'lista.xlsx' AS file_name, now() AS at,
                   ARRAY['Cargo', 'Quién'] AS header, ARRAY['', 'NAME'] AS columns,
                   '[{"number":4,"cells":["a;\\"b","Úrsula Vélez"]}]' AS lines
                 FROM person WHERE username = 'admin';
-                """.formatted(id)
-                + new ClassPathResource("db/migration/V1330__identity_lists_as_uploads.sql").getContentAsString(StandardCharsets.UTF_8));
+                """
+                                .formatted(id)
+                        + new ClassPathResource("db/migration/V1330__identity_lists_as_uploads.sql")
+                                .getContentAsString(StandardCharsets.UTF_8));
 
         mvc.perform(get("/api/invitation-lists/" + id).with(as.person("admin")))
                 .andExpect(jsonPath("$.ready[0].displayName").value("Úrsula Vélez"))

@@ -177,7 +177,10 @@ class ActorImportTest {
                 .contains("BENEFICIARIO " + mark, "Alfarería " + mark, "Chía");
         assertThat(Answer.of(
                         mvc,
-                        422, post(asks).param("column.A", "NAME").param("column.B", "NAME")
+                        422,
+                        post(asks)
+                                .param("column.A", "NAME")
+                                .param("column.B", "NAME")
                                 .param("kind", "FIRM")
                                 .with(as.visitor("director"))))
                 .contains("Varias columnas pueden ser «Nombre»");
@@ -291,8 +294,7 @@ class ActorImportTest {
     @Test
     void a_file_that_is_under_way_is_shown_and_not_read_again() {
         byte[] list = "Nombre;Tipo\nUna;Empresa\n".getBytes(StandardCharsets.UTF_8);
-        try (ImportProgress.Task running =
-                community.as(as.view("director").id(), () -> progress.begin("larga.csv"))) {
+        try (ImportProgress.Task running = community.as(as.view("director").id(), () -> progress.begin("larga.csv"))) {
             running.expect(4);
             running.advance(1);
 
@@ -339,7 +341,11 @@ class ActorImportTest {
     void a_file_that_cannot_be_read_says_why() {
         assertThat(bring(400, "director", "a.csv", "NIT;Tipo\n1;FIRM".getBytes(StandardCharsets.UTF_8)))
                 .contains("Nombre");
-        assertThat(bring(400, "director", "a.csv", "Nombre;Tipo;Razón social\nUna;FIRM;Otra\n".getBytes(StandardCharsets.UTF_8)))
+        assertThat(bring(
+                        400,
+                        "director",
+                        "a.csv",
+                        "Nombre;Tipo;Razón social\nUna;FIRM;Otra\n".getBytes(StandardCharsets.UTF_8)))
                 .contains("Nombre (A), Razón social (C)");
         bring(400, "director", "a.csv", new byte[0]);
         bring(415, "director", "a.xls", new byte[] {1});
@@ -360,7 +366,8 @@ class ActorImportTest {
         String read = bring("director", "actors.xlsx", xlsx);
         assertThat(JsonPath.<Integer>read(read, "$.unchanged")).isEqualTo(1);
         assertThat(new SheetReader()
-                        .open("a.xlsx", file("director", "/api/actor-imports/template.xlsx")).sheet(row -> 0, null, null)
+                        .open("a.xlsx", file("director", "/api/actor-imports/template.xlsx"))
+                        .sheet(row -> 0, null, null)
                         .header())
                 .hasSize(8);
         send(403, "admin", get("/api/actors.csv"), null);
@@ -422,12 +429,19 @@ class ActorImportTest {
     @Test
     void a_row_of_an_organisation_that_was_merged_into_another_is_already_registered() {
         String name = "Absorbida " + UUID.randomUUID();
-        jdbc.sql("""
+        jdbc.sql(
+                        """
                 WITH kept AS (INSERT INTO organisation (id, name, name_key) VALUES (gen_random_uuid(), :name || ' 2', :key || ' 2') RETURNING id)
                 INSERT INTO organisation (id, name, name_key, kind, merged_into) SELECT gen_random_uuid(), :name, :key, 'FIRM', id FROM kept
-                """).param("name", name).param("key", PlainName.of(name)).update();
+                """)
+                .param("name", name)
+                .param("key", PlainName.of(name))
+                .update();
 
-        String read = bring("director", "organisation.csv", ("name,kind,anchor\n" + name + ",FIRM,false\n").getBytes(StandardCharsets.UTF_8));
+        String read = bring(
+                "director",
+                "organisation.csv",
+                ("name,kind,anchor\n" + name + ",FIRM,false\n").getBytes(StandardCharsets.UTF_8));
 
         assertThat(JsonPath.<Integer>read(read, "$.unchanged")).isEqualTo(1);
     }
@@ -436,9 +450,12 @@ class ActorImportTest {
     void a_preview_of_an_earlier_version_still_names_its_columns() {
         byte[] file = "Listado\nRazón social;Tipo;CIIU\nAlfar;Empresa;1\n".getBytes(StandardCharsets.UTF_8);
         String id = JsonPath.read(bring("director", "a.csv", file), "$.id");
-        jdbc.sql("UPDATE actor_import SET summary = NULL WHERE id = ?").param(UUID.fromString(id)).update();
+        jdbc.sql("UPDATE actor_import SET summary = NULL WHERE id = ?")
+                .param(UUID.fromString(id))
+                .update();
 
-        assertThat(Answer.of(mvc, 200, get("/actors/imports/" + id).with(as.visitor("director")))).contains("Razón social", "«Listado»", "no se usan: CIIU");
+        assertThat(Answer.of(mvc, 200, get("/actors/imports/" + id).with(as.visitor("director"))))
+                .contains("Razón social", "«Listado»", "no se usan: CIIU");
     }
 
     private static String good(int line, String mark) {

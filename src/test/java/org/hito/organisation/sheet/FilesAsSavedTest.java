@@ -131,12 +131,16 @@ class FilesAsSavedTest {
 
     @Test
     void a_tax_id_that_lost_digits_to_an_exponent_is_wrong() {
-        assertThat(check("Nombre\tNIT\nAlfarería\t9,0185E+08\n", ActorKind.FIRM).errors()).extracting(FieldError::field).containsExactly("taxId");
+        assertThat(check("Nombre\tNIT\nAlfarería\t9,0185E+08\n", ActorKind.FIRM).errors())
+                .extracting(FieldError::field)
+                .containsExactly("taxId");
     }
 
     @Test
     void a_firm_may_be_called_like_a_total() {
-        Sheet sheet = map("Nombre;NIT;Tipo\nAlfar;;Empresa\nSuma;901.850.004-4;Empresa\nTotal 360;;Empresa\n", null).sheet().sheet();
+        Sheet sheet = map("Nombre;NIT;Tipo\nAlfar;;Empresa\nSuma;901.850.004-4;Empresa\nTotal 360;;Empresa\n", null)
+                .sheet()
+                .sheet();
 
         assertThat(sheet.lines()).hasSize(3);
     }
@@ -198,7 +202,9 @@ class FilesAsSavedTest {
 
     @Test
     void a_kind_of_actor_is_not_taken_for_a_heading() {
-        Sheet sheet = map("Afiliado;Categoría\nAlfarería;Empresa\nTelares;Empresa\n", null).sheet().sheet();
+        Sheet sheet = map("Afiliado;Categoría\nAlfarería;Empresa\nTelares;Empresa\n", null)
+                .sheet()
+                .sheet();
 
         assertThat(sheet.header()).containsExactly("Afiliado", "Categoría");
     }
@@ -210,7 +216,10 @@ class FilesAsSavedTest {
     }
 
     private Mapping map(String text, ActorKind kind) {
-        return Mapping.of(schema, List.of(new SheetReader().open("a.csv", text.getBytes(StandardCharsets.UTF_8))), Answers.NONE.with("kind", kind));
+        return Mapping.of(
+                schema,
+                List.of(new SheetReader().open("a.csv", text.getBytes(StandardCharsets.UTF_8))),
+                Answers.NONE.with("kind", kind));
     }
 
     private Sheet read(String name, byte[] content) {

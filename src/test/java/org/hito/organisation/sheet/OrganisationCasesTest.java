@@ -34,17 +34,31 @@ class OrganisationCasesTest {
 
     private static final List<String> FIRMS = List.of("Trapiche La Cañada", "Mieles Peñalisa", "Empaques Zumbador");
 
-    @Autowired MockMvc mvc;
-    @Autowired As as;
-    @Autowired ImportTable table;
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    ImportTable table;
 
     @ParameterizedTest
-    @ValueSource(strings = {"title-with-comma-actors.csv", "hidden-row.xlsx", "excel-97.xls", "html-saved-as.xls", "libreoffice.ods"})
+    @ValueSource(
+            strings = {
+                "title-with-comma-actors.csv",
+                "hidden-row.xlsx",
+                "excel-97.xls",
+                "html-saved-as.xls",
+                "libreoffice.ods"
+            })
     void readsTheSameFirmsFromEveryFormat(String file) throws IOException {
         List<RegisterActorForm> firms = ready(sample(201, file));
 
         assertThat(firms).extracting(RegisterActorForm::name).isEqualTo(FIRMS);
-        assertThat(firms).extracting(RegisterActorForm::taxId).containsExactly("901777001-0", "901777002-8", "901777003-5");
+        assertThat(firms)
+                .extracting(RegisterActorForm::taxId)
+                .containsExactly("901777001-0", "901777002-8", "901777003-5");
         assertThat(firms).extracting(RegisterActorForm::anchor).containsExactly(true, false, false);
     }
 
@@ -87,7 +101,9 @@ class OrganisationCasesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"unclosed-quote-actors.csv|comilla|2", "two-name-columns.csv|Nombre (A)|Empresa (C)"})
+    @CsvSource(
+            delimiter = '|',
+            value = {"unclosed-quote-actors.csv|comilla|2", "two-name-columns.csv|Nombre (A)|Empresa (C)"})
     void aRejectionNamesItsCauseAndKeepsTheEarlierPreview(String file, String cause, String place) throws IOException {
         JsonNode earlier = sample(201, "hidden-row.xlsx");
 
@@ -97,7 +113,10 @@ class OrganisationCasesTest {
 
     @Test
     void aRegisteredOrganisationWithItsKindAsAConstantIsUnchanged() throws IOException {
-        assertThat(sample(201, "registered-name-with-constant.csv").path("unchanged").asInt()).isEqualTo(1);
+        assertThat(sample(201, "registered-name-with-constant.csv")
+                        .path("unchanged")
+                        .asInt())
+                .isEqualTo(1);
     }
 
     @Test
@@ -105,7 +124,10 @@ class OrganisationCasesTest {
         JsonNode read = csv("Nombre;Tipo;Tamaño;NIT;Municipio\nInstituto Garza;ACADEMIA;Grande;-;N/A\n");
 
         assertThat(read.path("warnings").findValuesAsString("code")).containsExactly("FIRM_DATA_IGNORED");
-        assertThat(ready(read)).singleElement().extracting(RegisterActorForm::municipality).isNull();
+        assertThat(ready(read))
+                .singleElement()
+                .extracting(RegisterActorForm::municipality)
+                .isNull();
     }
 
     @Test
@@ -119,11 +141,14 @@ class OrganisationCasesTest {
     }
 
     private List<RegisterActorForm> ready(JsonNode read) {
-        return table.lines(UUID.fromString(read.path("id").asString()), ImportTable.Which.GOOD, 0, 10).stream().map(ImportLine::facts).toList();
+        return table.lines(UUID.fromString(read.path("id").asString()), ImportTable.Which.GOOD, 0, 10).stream()
+                .map(ImportLine::facts)
+                .toList();
     }
 
     private String page(JsonNode read) {
-        return Answer.of(mvc, 200, get("/actors/imports/" + read.path("id").asString()).with(as.visitor("director")));
+        return Answer.of(
+                mvc, 200, get("/actors/imports/" + read.path("id").asString()).with(as.visitor("director")));
     }
 
     private JsonNode csv(String text) {
@@ -135,7 +160,12 @@ class OrganisationCasesTest {
     }
 
     private JsonNode upload(int status, String name, byte[] content) {
-        return JsonMapper.shared().readTree(Answer.of(mvc, status,
-                multipart("/api/actor-imports?kind=FIRM").file(new MockMultipartFile("file", name, null, content)).with(as.person("director"))));
+        return JsonMapper.shared()
+                .readTree(Answer.of(
+                        mvc,
+                        status,
+                        multipart("/api/actor-imports?kind=FIRM")
+                                .file(new MockMultipartFile("file", name, null, content))
+                                .with(as.person("director"))));
     }
 }

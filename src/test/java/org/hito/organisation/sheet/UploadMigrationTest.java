@@ -19,13 +19,19 @@ import tools.jackson.databind.json.JsonMapper;
 @Transactional
 class UploadMigrationTest {
 
-    @Autowired JdbcTemplate jdbc;
+    @Autowired
+    JdbcTemplate jdbc;
 
     @Test
     void keepsTheFileItsColumnsAndItsKind() throws IOException {
         jdbc.execute("SET LOCAL search_path = pg_temp; CREATE TABLE person (id uuid PRIMARY KEY)");
-        migrate("V73__actor_imports", "V260__actor_import_left_out", "V300__actor_import_columns", "V1300__spreadsheet_uploads");
-        jdbc.execute("""
+        migrate(
+                "V73__actor_imports",
+                "V260__actor_import_left_out",
+                "V300__actor_import_columns",
+                "V1300__spreadsheet_uploads");
+        jdbc.execute(
+                """
                 INSERT INTO person VALUES (gen_random_uuid());
                 INSERT INTO actor_import_file (id, person, file_name, content, at) SELECT id, id, 'a.csv', 'x', now() FROM person;
                 INSERT INTO actor_import (id, person, file, file_name, sha256, at, status, unused, kind, columns)
@@ -37,16 +43,21 @@ class UploadMigrationTest {
 
         assertThat(answers("spreadsheet_upload")).isEqualTo(Map.of("columns", ",NAME", "kind", "FIRM"));
         assertThat(answers("spreadsheet_layout")).isEqualTo(Map.of("columns", "NAME,,KIND"));
-        assertThat(jdbc.queryForList("SELECT name FROM spreadsheet_upload_file JOIN actor_import ON file = upload", String.class)).containsExactly("a.csv");
+        assertThat(jdbc.queryForList(
+                        "SELECT name FROM spreadsheet_upload_file JOIN actor_import ON file = upload", String.class))
+                .containsExactly("a.csv");
     }
 
     private Map<String, String> answers(String table) {
-        return JsonMapper.shared().readValue(jdbc.queryForObject("SELECT answers FROM " + table, String.class), Answers.class).values();
+        return JsonMapper.shared()
+                .readValue(jdbc.queryForObject("SELECT answers FROM " + table, String.class), Answers.class)
+                .values();
     }
 
     private void migrate(String... names) throws IOException {
         for (String name : names) {
-            jdbc.execute(new ClassPathResource("db/migration/" + name + ".sql").getContentAsString(StandardCharsets.UTF_8));
+            jdbc.execute(
+                    new ClassPathResource("db/migration/" + name + ".sql").getContentAsString(StandardCharsets.UTF_8));
         }
     }
 }

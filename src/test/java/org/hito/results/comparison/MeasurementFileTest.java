@@ -91,7 +91,8 @@ class MeasurementFileTest {
         String pasted = "Empleos formales;2025-06-30;9\nEmpleos formales;2025;9;;Nadie S.A.S.\nEmpleos formales;2099;9";
         assertThat(page(200, get(next(post(path + "/look").param("text", pasted), stage)), stage))
                 .contains(
-                        "Reemplaza el valor de esa fecha: 1\u00a0300", "Muy distinto del resto de la serie",
+                        "Reemplaza el valor de esa fecha: 1\u00a0300",
+                        "Muy distinto del resto de la serie",
                         "El registro no tiene una empresa con ese nombre",
                         "2099-12-31 es una fecha futura");
     }
@@ -192,7 +193,8 @@ class MeasurementFileTest {
         assertThat(list(answered, "warnings[*].code")).containsExactly("VALUE_COLUMN", "UNUSED_COLUMN", "ROUNDED");
         send(200, "", JsonPath.read(answered, "$.text"), stage);
         send(200, "?decimal=POINT", "Ventas;2024;7.125", stage);
-        assertThat(list(send(200, "", "Ventas;2025;7.125", stage), "warnings[*].code")).containsExactly("DECIMAL_ASSUMED");
+        assertThat(list(send(200, "", "Ventas;2025;7.125", stage), "warnings[*].code"))
+                .containsExactly("DECIMAL_ASSUMED");
 
         String stored = api("/api/indicators/" + sales + "/measurements", stage.director());
         assertThat(list(stored, "items[*].value")).containsExactly(6.16, 7.13, 7125);
@@ -204,7 +206,8 @@ class MeasurementFileTest {
         Stage stage = scene.registered();
         indicator(stage, "Ventas");
 
-        String read = preview("", "Año;Ventas\n2022;0\n2023;7\n2024;6164\n2025;9".getBytes(StandardCharsets.UTF_8), stage);
+        String read =
+                preview("", "Año;Ventas\n2022;0\n2023;7\n2024;6164\n2025;9".getBytes(StandardCharsets.UTF_8), stage);
 
         assertThat(list(read, "lines[*].outlier")).containsExactly(false, false, true, false);
         assertThat(list(read, "warnings[*].code")).containsExactly("OUTLIER");
@@ -216,9 +219,11 @@ class MeasurementFileTest {
         String sales = indicator(stage, "Ventas");
         send(200, "", "Ventas;2024;7", stage);
         send(200, "", "Ventas;2024;8", stage);
-        String takeout = "indicator,series,value,on_day,recorded_at\n%s,1,7,2024-12-31,\n%<s,1,8,2024-12-31,".formatted(sales);
+        String takeout =
+                "indicator,series,value,on_day,recorded_at\n%s,1,7,2024-12-31,\n%<s,1,8,2024-12-31,".formatted(sales);
 
-        assertThat(list(preview("", takeout.getBytes(StandardCharsets.UTF_8), stage), "lines[*].outcome")).containsExactly("UNCHANGED", "UNCHANGED");
+        assertThat(list(preview("", takeout.getBytes(StandardCharsets.UTF_8), stage), "lines[*].outcome"))
+                .containsExactly("UNCHANGED", "UNCHANGED");
     }
 
     @Test
@@ -259,7 +264,8 @@ class MeasurementFileTest {
         assertThat(next(confirmation(path, before), stage)).isEqualTo(preview);
         assertThat(list(api(stored, stage.director()), "items[*].value")).containsExactly(8);
         page(404, get(preview), scene.registered());
-        assertThat(next(confirmation(path, page(200, get(preview), stage)), stage)).endsWith("/results");
+        assertThat(next(confirmation(path, page(200, get(preview), stage)), stage))
+                .endsWith("/results");
         assertThat(list(api(stored, stage.director()), "items[*].value")).containsExactly(7);
     }
 
@@ -271,7 +277,8 @@ class MeasurementFileTest {
         String name = "spreadsheets/libreoffice-merged-quarters.";
 
         String workbook = preview("", new ClassPathResource(name + "xlsx").getContentAsByteArray(), stage);
-        assertThat(JsonPath.<Integer>read(send(200, "", JsonPath.read(workbook, "$.text"), stage), "$.recorded")).isEqualTo(15);
+        assertThat(JsonPath.<Integer>read(send(200, "", JsonPath.read(workbook, "$.text"), stage), "$.recorded"))
+                .isEqualTo(15);
 
         String csv = preview("", new ClassPathResource(name + "csv").getContentAsByteArray(), stage);
         assertThat(list(csv, "lines[*].outcome")).hasSize(15).containsOnly("UNCHANGED");
@@ -282,31 +289,46 @@ class MeasurementFileTest {
     void an_export_is_accepted_back_unchanged_and_has_no_values_of_firms(String language) {
         Stage stage = scene.registered();
         indicator(stage, "Ventas");
-        send(200, "", "Ventas;2024-03-04;-1250,5;=1+1\nVentas;2025;6164;Censo \"A\"\nVentas;2025;77;;" + firm(stage, true), stage);
+        send(
+                200,
+                "",
+                "Ventas;2024-03-04;-1250,5;=1+1\nVentas;2025;6164;Censo \"A\"\nVentas;2025;77;;" + firm(stage, true),
+                stage);
         String path = "/api/initiatives/" + stage.initiative() + "/measurements.";
 
         for (String format : List.of("csv", "csv?excel=true", "xlsx")) {
-            byte[] file = Answer.bytes(mvc, 200, get(path + format).header("Accept-Language", language).with(as.person(stage.director())));
+            byte[] file = Answer.bytes(
+                    mvc,
+                    200,
+                    get(path + format).header("Accept-Language", language).with(as.person(stage.director())));
             String read = preview("", file, stage);
 
             assertThat(list(read, "lines[*].heading")).containsOnly(language.equals("es") ? "Valor" : "Value");
             assertThat(list(read, "lines[*].value")).containsExactly(-1250.5, 6164);
             assertThat(list(read, "lines[*].source")).containsExactly("=1+1", "Censo \"A\"");
             assertThat(list(read, "warnings[*].code")).containsExactly("UNCHANGED");
-            assertThat(JsonPath.<Integer>read(send(200, "", JsonPath.read(read, "$.text"), stage), "$.recorded")).isZero();
+            assertThat(JsonPath.<Integer>read(send(200, "", JsonPath.read(read, "$.text"), stage), "$.recorded"))
+                    .isZero();
         }
         assertThat(api(path + "csv", scene.adviser(stage))).contains("\"'=1+1\"");
         Answer.of(mvc, 404, get(path + "csv").with(as.person(scene.registered().director())));
     }
 
     private String preview(String query, byte[] file, Stage stage) {
-        return Answer.of(mvc, 200, multipart("/api/initiatives/" + stage.initiative() + "/measurements/file" + query)
-                .file(new MockMultipartFile("file", "mediciones", null, file))
-                .with(as.person(stage.director())));
+        return Answer.of(
+                mvc,
+                200,
+                multipart("/api/initiatives/" + stage.initiative() + "/measurements/file" + query)
+                        .file(new MockMultipartFile("file", "mediciones", null, file))
+                        .with(as.person(stage.director())));
     }
 
     private String send(int status, String suffix, String text, Stage stage) {
-        return Answer.of(mvc, status, post("/api/initiatives/" + stage.initiative() + "/measurements" + suffix).with(as.person(stage.director())),
+        return Answer.of(
+                mvc,
+                status,
+                post("/api/initiatives/" + stage.initiative() + "/measurements" + suffix)
+                        .with(as.person(stage.director())),
                 JsonMapper.shared().writeValueAsString(Map.of("text", text)));
     }
 
@@ -316,14 +338,18 @@ class MeasurementFileTest {
 
     /** The path that a page redirects to. */
     private String next(AbstractMockHttpServletRequestBuilder<?> request, Stage stage) {
-        MvcTestResult result = MockMvcTester.create(mvc).perform(request.with(as.visitor(stage.director())).accept("text/html"));
+        MvcTestResult result = MockMvcTester.create(mvc)
+                .perform(request.with(as.visitor(stage.director())).accept("text/html"));
         assertThat(result).hasStatus(302);
         return Objects.requireNonNull(result.getResponse().getRedirectedUrl());
     }
 
     private static MockHttpServletRequestBuilder confirmation(String path, String previewPage) {
         MockHttpServletRequestBuilder request = post(path);
-        Pattern.compile("name=\"(upload|digest)\" value=\"([^\"]+)\"").matcher(previewPage).results().forEach(it -> request.param(it.group(1), it.group(2)));
+        Pattern.compile("name=\"(upload|digest)\" value=\"([^\"]+)\"")
+                .matcher(previewPage)
+                .results()
+                .forEach(it -> request.param(it.group(1), it.group(2)));
         return request;
     }
 

@@ -16,7 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DoubtfulValuesTest {
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             empresas   | 80%            | OTHER_UNIT
             empresas   | $ 80           | OTHER_UNIT
             porcentaje | 80%            |
@@ -26,13 +29,18 @@ class DoubtfulValuesTest {
             USD        | "7,5",Censo    |
             """)
     void warnsOfAValueThatMayMeanSomethingElse(String unit, String cells, String warning) {
-        MeasurementSchema schema = new MeasurementSchema(MessageBundles.of("i18n/measurement-import"), List.of(TestIndicators.of("Ventas", unit)));
-        String text = "Indicador,Fecha,Valor,Fuente\nVentas,2024,8,Censo\nVentas,2025," + cells + "\nDescargado de un portal";
+        MeasurementSchema schema = new MeasurementSchema(
+                MessageBundles.of("i18n/measurement-import"), List.of(TestIndicators.of("Ventas", unit)));
+        String text =
+                "Indicador,Fecha,Valor,Fuente\nVentas,2024,8,Censo\nVentas,2025," + cells + "\nDescargado de un portal";
 
-        Mapping mapping = Mapping.of(schema, List.of(new SheetReader().open("a.csv", text.getBytes(StandardCharsets.UTF_8))), Answers.NONE);
+        Mapping mapping = Mapping.of(
+                schema, List.of(new SheetReader().open("a.csv", text.getBytes(StandardCharsets.UTF_8))), Answers.NONE);
         MeasurementTable table = schema.read(mapping.sheet());
 
         assertThat(table.values()).hasSize(2);
-        assertThat(table.remarks()).map(Remark::code).isEqualTo(Stream.ofNullable(warning).toList());
+        assertThat(table.remarks())
+                .map(Remark::code)
+                .isEqualTo(Stream.ofNullable(warning).toList());
     }
 }

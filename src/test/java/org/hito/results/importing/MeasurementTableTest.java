@@ -34,15 +34,20 @@ class MeasurementTableTest {
     private static final MessageSource TEXTS = MessageBundles.of("i18n/measurement-import");
 
     private final SheetReader reader = new SheetReader();
-    private final MeasurementSchema schema = new MeasurementSchema(TEXTS, List.of(
-            TestIndicators.of("Exportaciones", "USD"),
-            TestIndicators.of("Empleo formal en la cadena", "personas"),
-            TestIndicators.of("Ahorro en compras", "%"),
-            TestIndicators.of("Total de empresas", "firmas"),
-            TestIndicators.of("Ventas", "millones de pesos")));
+    private final MeasurementSchema schema = new MeasurementSchema(
+            TEXTS,
+            List.of(
+                    TestIndicators.of("Exportaciones", "USD"),
+                    TestIndicators.of("Empleo formal en la cadena", "personas"),
+                    TestIndicators.of("Ahorro en compras", "%"),
+                    TestIndicators.of("Total de empresas", "firmas"),
+                    TestIndicators.of("Ventas", "millones de pesos")));
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             three-decimals-as-thousands.csv | Aho 2026-09-30 6.16, Aho 2026-10-31 7.25, Aho 2026-11-30 0.13
             value-column-guessed-baseline.csv | Exp 2026-11-30 410, Emp 2026-11-30 31
             year-and-month-in-two-columns.csv | Exp 2025-01-31 100, Exp 2025-02-28 110, Exp 2025-03-31 120
@@ -67,7 +72,10 @@ class MeasurementTableTest {
 
     /** A tilde separates the rows. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             Ventas;2025;1,5 | Ven 2025-12-31 1.5
             Ventas;2024;2024 ~ Ventas;2025;2025 | Ven 2024-12-31 2024, Ven 2025-12-31 2025
             Ventas;2024;7;Censo ~ Total de empresas;2025;8 | Ven 2024-12-31 7, Tot 2025-12-31 8
@@ -122,7 +130,10 @@ class MeasurementTableTest {
 
     @Test
     void reads_more_than_a_hundred_periods() throws IOException {
-        assertThat(values(file("more-than-100-columns.xlsx"))).hasSize(110).startsWith("Exp 2017-01-28 1").endsWith("Exp 2026-02-28 110");
+        assertThat(values(file("more-than-100-columns.xlsx")))
+                .hasSize(110)
+                .startsWith("Exp 2017-01-28 1")
+                .endsWith("Exp 2026-02-28 110");
     }
 
     @Test
@@ -132,8 +143,23 @@ class MeasurementTableTest {
         assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("periodKind.B");
         assertThat(values(answered(mapping, "periodKind", "SEMESTER")))
                 .extracting(it -> it.split(" ", -1)[1])
-                .containsExactly("2025-06-30", "2023-01-31", "2023-12-31", "2024-12-31", "2022-12-31", "2021-12-31", "2026-01-31", "2026-02-15",
-                        "2026-03-31", "2025-12-31", "2024-06-30", "2022-03-31", "2020-12-31", "2021-09-30", "2026-04-30", "2019-01-01");
+                .containsExactly(
+                        "2025-06-30",
+                        "2023-01-31",
+                        "2023-12-31",
+                        "2024-12-31",
+                        "2022-12-31",
+                        "2021-12-31",
+                        "2026-01-31",
+                        "2026-02-15",
+                        "2026-03-31",
+                        "2025-12-31",
+                        "2024-06-30",
+                        "2022-03-31",
+                        "2020-12-31",
+                        "2021-09-30",
+                        "2026-04-30",
+                        "2019-01-01");
     }
 
     @Test
@@ -141,8 +167,14 @@ class MeasurementTableTest {
         Mapping mapping = file("number-forms.csv");
         MeasurementTable table = schema.read(mapping.sheet());
 
-        assertThat(values(mapping)).containsExactly("Exp 2026-11-01 -1250", "Exp 2026-11-02 1200", "Exp 2026-11-03 1500000",
-                "Exp 2026-11-04 1200000", "Exp 2026-11-05 3.5", "Exp 2026-11-07 ?");
+        assertThat(values(mapping))
+                .containsExactly(
+                        "Exp 2026-11-01 -1250",
+                        "Exp 2026-11-02 1200",
+                        "Exp 2026-11-03 1500000",
+                        "Exp 2026-11-04 1200000",
+                        "Exp 2026-11-05 3.5",
+                        "Exp 2026-11-07 ?");
         assertThat(table.values().get(5).amount().error()).isEqualTo(ValueError.SPREADSHEET_ERROR);
         assertThat(table.remarks()).extracting(it -> it.code() + it.rows()).containsExactly("NO_VALUE[7]");
     }
@@ -163,25 +195,33 @@ class MeasurementTableTest {
 
         assertThat(rows.openQuestions()).extracting(Question::key).containsExactly("group");
         assertThat(values(answered(rows, "group", "Meta"))).containsExactly("Ven 2025-12-31 20");
-        assertThat(values(answered(columns, "group", "Neto"))).containsExactly("Ven 2024-12-31 12", "Ven 2025-12-31 15");
+        assertThat(values(answered(columns, "group", "Neto")))
+                .containsExactly("Ven 2024-12-31 12", "Ven 2025-12-31 15");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Miles de dólares FOB\nIndicador;2024;2025\nExportaciones;7;8", "Exportaciones;2024;80%"})
     void warns_about_another_unit_in_a_title_or_a_cell(String rows) {
-        assertThat(schema.read(text(rows).sheet()).remarks()).extracting(Remark::code).containsExactly("OTHER_UNIT");
+        assertThat(schema.read(text(rows).sheet()).remarks())
+                .extracting(Remark::code)
+                .containsExactly("OTHER_UNIT");
     }
 
     @Test
     void rejects_an_unclosed_quote() {
         assertThatThrownBy(() -> file("unclosed-quote-measurements.csv"))
-                .isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.messageKey()).contains("quote"));
+                .isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.messageKey())
+                        .contains("quote"));
     }
 
     @Test
     void names_footnotes_and_unused_columns() throws IOException {
-        assertThat(file("footnotes-measurements.csv").remarks()).extracting(it -> it.code() + it.rows()).containsExactly("FOOTNOTE[5]", "FOOTNOTE[6]");
-        assertThat(file("value-column-guessed-baseline.csv").remarks()).extracting(it -> it.code() + it.columns()).containsExactly("UNUSED_COLUMN[C, D]");
+        assertThat(file("footnotes-measurements.csv").remarks())
+                .extracting(it -> it.code() + it.rows())
+                .containsExactly("FOOTNOTE[5]", "FOOTNOTE[6]");
+        assertThat(file("value-column-guessed-baseline.csv").remarks())
+                .extracting(it -> it.code() + it.columns())
+                .containsExactly("UNUSED_COLUMN[C, D]");
     }
 
     @Test
@@ -190,15 +230,20 @@ class MeasurementTableTest {
 
         assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("indicator", "dateOrder.C");
         assertThat(values(mapping)).containsExactly("? 2026-11-03 410.5", "? 2026-11-04 412.25");
-        assertThat(values(answered(mapping, "indicator", "exportaciones"))).containsExactly("Exp 2026-11-03 410.5", "Exp 2026-11-04 412.25");
-        assertThat(schema.read(answered(mapping, "indicator", "Ventas").sheet()).remarks()).extracting(Remark::code).containsExactly("OTHER_UNIT");
+        assertThat(values(answered(mapping, "indicator", "exportaciones")))
+                .containsExactly("Exp 2026-11-03 410.5", "Exp 2026-11-04 412.25");
+        assertThat(schema.read(answered(mapping, "indicator", "Ventas").sheet()).remarks())
+                .extracting(Remark::code)
+                .containsExactly("OTHER_UNIT");
     }
 
     @Test
-void joins_years_with_the_captions_above_them() {
-assertThat(values(text("Indicador;Línea base;Resultado;Meta\n;2023;2024;2025\nExportaciones;10;11;12"))).containsExactly("Exp 2024-12-31 11"); }
+    void joins_years_with_the_captions_above_them() {
+        assertThat(values(text("Indicador;Línea base;Resultado;Meta\n;2023;2024;2025\nExportaciones;10;11;12")))
+                .containsExactly("Exp 2024-12-31 11");
+    }
 
-@Test
+    @Test
     void asks_once_for_each_unknown_name() {
         Mapping mapping = text("Concepto;2024;2025\nVentas externas;7;8\nImportaciones;1;2");
 
@@ -211,7 +256,9 @@ assertThat(values(text("Indicador;Línea base;Resultado;Meta\n;2023;2024;2025\nE
     void asks_for_one_country_of_a_world_bank_file() {
         Mapping mapping = text("Data Source;World Development Indicators\n\nLast Updated Date;2025-07-01\n\n"
                 + "Country Name;Country Code;Indicator Name;Indicator Code;2022;2023;2024\n"
-                + IntStream.range(0, 30).mapToObj(it -> "Country %d;C%<d;Savings (%% of GDP);NY.GNS;;%<d.164;7.2531\n".formatted(it)).collect(Collectors.joining()));
+                + IntStream.range(0, 30)
+                        .mapToObj(it -> "Country %d;C%<d;Savings (%% of GDP);NY.GNS;;%<d.164;7.2531\n".formatted(it))
+                        .collect(Collectors.joining()));
 
         assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("series", "indicator");
         assertThat(values(answered(answered(mapping, "series", "Country 6"), "indicator", "Ahorro en compras")))
@@ -231,7 +278,8 @@ assertThat(values(text("Indicador;Línea base;Resultado;Meta\n;2023;2024;2025\nE
 
     private static List<String> quarters(String indicator, int first) {
         return IntStream.range(0, 8)
-                .mapToObj(it -> indicator + " " + YearMonth.of(2024, 3).plusMonths(3L * it).atEndOfMonth() + " " + (first + it))
+                .mapToObj(it -> indicator + " "
+                        + YearMonth.of(2024, 3).plusMonths(3L * it).atEndOfMonth() + " " + (first + it))
                 .toList();
     }
 
@@ -251,16 +299,23 @@ assertThat(values(text("Indicador;Línea base;Resultado;Meta\n;2023;2024;2025\nE
     private List<String> values(Mapping mapping) {
         List<SheetValue> values = schema.read(mapping.sheet()).values();
         String returned = new MeasurementText(mapping, TEXTS).aligned(values).text();
-        assertThat(printed(schema.read(text(returned).sheet()).values())).as(returned).isEqualTo(printed(values));
+        assertThat(printed(schema.read(text(returned).sheet()).values()))
+                .as(returned)
+                .isEqualTo(printed(values));
         return printed(values);
     }
 
     private static List<String> printed(List<SheetValue> values) {
         return values.stream()
-                .map(it -> String.join(" ",
-                        Optional.ofNullable(it.indicator()).map(found -> found.name().substring(0, 3)).orElse("?"),
+                .map(it -> String.join(
+                        " ",
+                        Optional.ofNullable(it.indicator())
+                                .map(found -> found.name().substring(0, 3))
+                                .orElse("?"),
                         Objects.toString(it.date(), "?"),
-                        Optional.ofNullable(it.amount().value()).map(BigDecimal::toPlainString).orElse("?")))
+                        Optional.ofNullable(it.amount().value())
+                                .map(BigDecimal::toPlainString)
+                                .orElse("?")))
                 .toList();
     }
 }

@@ -28,7 +28,8 @@ class SavedByLibreOfficeTest {
 
         assertThat(mapping.settled()).isTrue();
         assertThat(schema.read(mapping.sheet()).values())
-                .map(it -> it.indicator().name() + " " + it.date() + " " + it.amount().value())
+                .map(it -> it.indicator().name() + " " + it.date() + " "
+                        + it.amount().value())
                 .containsExactly(
                         "Exportaciones 2024-03-31 1250.5",
                         "Exportaciones 2024-06-30 1350.5",

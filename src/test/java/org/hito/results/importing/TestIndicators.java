@@ -16,7 +16,19 @@ public final class TestIndicators {
     private TestIndicators() {}
 
     public static Indicator of(String name, String unit) {
-        return new Indicator(UUID.randomUUID(), UUID.randomUUID(), IndicatorSubject.CLUSTER, name, ResultArea.SALES, ResultLevel.FINAL, unit,
-                Direction.UP, "Encuesta", UUID.randomUUID(), Frequency.YEARLY, Instant.EPOCH, List.of(new Series(1, null, List.of())));
+        return new Indicator(
+                UUID.randomUUID(),
+                UUID.randomUUID(),
+                IndicatorSubject.CLUSTER,
+                name,
+                ResultArea.SALES,
+                ResultLevel.FINAL,
+                unit,
+                Direction.UP,
+                "Encuesta",
+                UUID.randomUUID(),
+                Frequency.YEARLY,
+                Instant.EPOCH,
+                List.of(new Series(1, null, List.of())));
     }
 }

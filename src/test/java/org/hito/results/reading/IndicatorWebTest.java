@@ -218,8 +218,9 @@ class IndicatorWebTest {
         String results = "/initiatives/" + stage.initiative() + "/results";
         page(302, defined(results, director).param("known", "NO"), director);
         String path = "/api/initiatives/" + stage.initiative() + "/measurements";
-        Function<String, MockHttpServletRequestBuilder> lines = text ->
-                post(path).contentType("application/json").content(JsonMapper.shared().writeValueAsString(Map.of("text", text)));
+        Function<String, MockHttpServletRequestBuilder> lines = text -> post(path)
+                .contentType("application/json")
+                .content(JsonMapper.shared().writeValueAsString(Map.of("text", text)));
         String good = "Indicador\tFecha\tValor\tFuente\nfirmas certificadas\t" + TODAY + "\t1.250,5\n";
 
         String refused = api(422, lines.apply(good + "Otro\t31/02/2026\tmucho\n"), director);

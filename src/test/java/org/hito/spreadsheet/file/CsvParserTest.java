@@ -34,29 +34,48 @@ class CsvParserTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"\"a,b,c\";d\nx;1,5", "Lista, junio\na;b\nx;1,5", "a,b\nx,\"1,5\"", "a\tb;c\nx\t1,5", "sep=:\na:b\nx:1,5", "a|b\rx|1,5", "a; b\nx; \"1,5\"", "a;b\n\u200bx\u00a0;=\"1,5\""})
+    @ValueSource(
+            strings = {
+                "\"a,b,c\";d\nx;1,5",
+                "Lista, junio\na;b\nx;1,5",
+                "a,b\nx,\"1,5\"",
+                "a\tb;c\nx\t1,5",
+                "sep=:\na:b\nx:1,5",
+                "a|b\rx|1,5",
+                "a; b\nx; \"1,5\"",
+                "a;b\n\u200bx\u00a0;=\"1,5\""
+            })
     void detects_the_separator(String text) {
-        assertThat(read(text, StandardCharsets.UTF_8).lines()).extracting(Sheet.Line::cells).containsExactly(List.of("x", "1,5"));
+        assertThat(read(text, StandardCharsets.UTF_8).lines())
+                .extracting(Sheet.Line::cells)
+                .containsExactly(List.of("x", "1,5"));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Pérez, Ana", "\"La Cañada\" S.A.S.", "Tubos de 5\"", "SÃO PAULO"})
     void keeps_punctuation_in_a_single_column(String name) {
-        assertThat(read("Nombre\n" + name, StandardCharsets.UTF_8).lines().get(0).cells()).containsExactly(name);
+        assertThat(read("Nombre\n" + name, StandardCharsets.UTF_8)
+                        .lines()
+                        .get(0)
+                        .cells())
+                .containsExactly(name);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"x;\"y\nz;w", "x;\"y\nz;\"w\"", "x;\"y\nz;5\"\nu;v", "\"x;y\nz\";w", "\"x;\"y\""})
     void names_the_row_of_an_unclosed_quote(String rows) {
-        assertThatThrownBy(() -> read("a;b\n" + rows, StandardCharsets.UTF_8)).isInstanceOfSatisfying(BadInput.class, it -> {
-            assertThat(it.messageKey()).isEqualTo("problem.sheet-quote");
-            assertThat(it.args()).containsExactly(2);
-        });
+        assertThatThrownBy(() -> read("a;b\n" + rows, StandardCharsets.UTF_8))
+                .isInstanceOfSatisfying(BadInput.class, it -> {
+                    assertThat(it.messageKey()).isEqualTo("problem.sheet-quote");
+                    assertThat(it.args()).containsExactly(2);
+                });
     }
 
     @Test
     void pasted_lines_may_mix_tabs_and_semicolons() {
-        assertThat(new SheetReader().paste("x\t1,5\nx;1,5").grids().get(0).rows()).extracting(it -> it.cell(1)).containsExactly("1,5", "1,5");
+        assertThat(new SheetReader().paste("x\t1,5\nx;1,5").grids().get(0).rows())
+                .extracting(it -> it.cell(1))
+                .containsExactly("1,5", "1,5");
     }
 
     @Test

@@ -31,13 +31,25 @@ class SheetReaderTest {
         Sheet sheet = book.sheet(row -> 0, null, null);
 
         assertThat(sheet.header()).containsExactly("Indicador", "2024 I", "2024 II", "2025 I", "2025 II");
-        assertThat(sheet.lines()).extracting(it -> String.join(";", it.cells()))
-                .containsExactly("Caña de azúcar;6.164;12.5%;12.5%;05001", "Caña de azúcar;2026-09-30;2026-09;true;2026-09-01", "Fórmulas;3;ab;#DIV/0!", "Iguales;7;7;7;7");
+        assertThat(sheet.lines())
+                .extracting(it -> String.join(";", it.cells()))
+                .containsExactly(
+                        "Caña de azúcar;6.164;12.5%;12.5%;05001",
+                        "Caña de azúcar;2026-09-30;2026-09;true;2026-09-01",
+                        "Fórmulas;3;ab;#DIV/0!",
+                        "Iguales;7;7;7;7");
         assertThat(sheet.lines().get(0).multiline(0)).isEqualTo("Caña de\nazúcar");
         assertThat(sheet.lines().get(0).typed(1).number()).isEqualByComparingTo("6.164");
         assertThat(sheet.lines().get(1).typed(0).copy()).isTrue();
-        assertThat(sheet.left()).extracting(it -> it.kind() + " " + it.words())
-                .containsExactly("TITLE Cuentas", "FOOTNOTE Zona norte", "FOOTNOTE Fuente: inventada", "HIDDEN_ROW Fórmulas", "HIDDEN_COLUMN 2024 II", "HIDDEN_SHEET Oculta");
+        assertThat(sheet.left())
+                .extracting(it -> it.kind() + " " + it.words())
+                .containsExactly(
+                        "TITLE Cuentas",
+                        "FOOTNOTE Zona norte",
+                        "FOOTNOTE Fuente: inventada",
+                        "HIDDEN_ROW Fórmulas",
+                        "HIDDEN_COLUMN 2024 II",
+                        "HIDDEN_SHEET Oculta");
         assertThat(book.sheet(row -> 0, "oculta", null).name()).isEqualTo("Oculta");
         assertThat(book.sheet(row -> 0, "2", null).name()).isEqualTo("Oculta");
         assertThatThrownBy(() -> book.sheet(row -> 0, "3", null)).isInstanceOf(BadInput.class);
@@ -45,11 +57,15 @@ class SheetReaderTest {
 
     @Test
     void merged_headings_survive_saving_as_csv() throws IOException {
-        assertThat(read(sample("all-cell-types.csv")).header()).containsExactly("Indicador", "2024 I", "2024 II", "2025 I", "2025 II");
+        assertThat(read(sample("all-cell-types.csv")).header())
+                .containsExactly("Indicador", "2024 I", "2024 II", "2025 I", "2025 II");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             excel-97.xls                       | 5 | Jardín;Támesis;Urrao
             html-saved-as.xls                  | 5 | Jardín;Támesis;Urrao
             libreoffice.ods                    | 5 | Jardín;Támesis;Urrao
@@ -69,22 +85,29 @@ class SheetReaderTest {
 
     @Test
     void reads_a_long_xls_whose_texts_span_many_records() throws IOException {
-        List<String> names = IntStream.range(0, 3_000).mapToObj(it -> (it % 2 == 0 ? "Peña " : "Łódź ") + it).toList();
+        List<String> names = IntStream.range(0, 3_000)
+                .mapToObj(it -> (it % 2 == 0 ? "Peña " : "Łódź ") + it)
+                .toList();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (HSSFWorkbook book = new HSSFWorkbook()) {
             var sheet = book.createSheet();
-            names.forEach(it -> sheet.createRow(sheet.getLastRowNum() + 1).createCell(0).setCellValue(it));
+            names.forEach(it ->
+                    sheet.createRow(sheet.getLastRowNum() + 1).createCell(0).setCellValue(it));
             book.write(out);
         }
 
-        assertThat(open(out.toByteArray()).grids().get(0).rows()).extracting(Sheet.Line::words).isEqualTo(names);
+        assertThat(open(out.toByteArray()).grids().get(0).rows())
+                .extracting(Sheet.Line::words)
+                .isEqualTo(names);
     }
 
     @Test
     void reads_html_without_closing_tags() {
-        String html = "<TABLE><TR><TH>A<TH>B<TR><TD ROWSPAN=2>Pe&ntilde;a<br>Alta<TD>1<sup>2</sup><TR><TD>3<script>x</script>";
+        String html =
+                "<TABLE><TR><TH>A<TH>B<TR><TD ROWSPAN=2>Pe&ntilde;a<br>Alta<TD>1<sup>2</sup><TR><TD>3<script>x</script>";
 
-        assertThat(read(html.getBytes(StandardCharsets.UTF_8)).lines()).extracting(Sheet.Line::cells)
+        assertThat(read(html.getBytes(StandardCharsets.UTF_8)).lines())
+                .extracting(Sheet.Line::cells)
                 .containsExactly(List.of("Peña Alta", "1 (2)"), List.of("Peña Alta", "3"));
     }
 
@@ -103,7 +126,9 @@ class SheetReaderTest {
     }
 
     private static void assertRejected(byte[] content, String key) {
-        assertThatThrownBy(() -> open(content)).isInstanceOfSatisfying(WrongFileType.class, it -> assertThat(it.messageKey()).isEqualTo(key));
+        assertThatThrownBy(() -> open(content))
+                .isInstanceOfSatisfying(
+                        WrongFileType.class, it -> assertThat(it.messageKey()).isEqualTo(key));
     }
 
     private static Sheet read(byte[] content) {

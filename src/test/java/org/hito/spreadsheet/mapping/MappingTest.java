@@ -26,7 +26,8 @@ class MappingTest {
             field("price", ImportField.Type.NUMBER),
             field("weight", ImportField.Type.NUMBER),
             field("month", ImportField.Type.NUMBER).asRepeatable());
-    private static final ImportTarget TERM = target("term", field("start", ImportField.Type.DATE), field("end", ImportField.Type.DATE));
+    private static final ImportTarget TERM =
+            target("term", field("start", ImportField.Type.DATE), field("end", ImportField.Type.DATE));
 
     @Test
     void asksOnlyAboutTheColumnThatIsAmbiguous() {
@@ -44,13 +45,16 @@ class MappingTest {
 
     @Test
     void anAnswerForAColumnOverridesTheOneForTheFile() {
-        Answers answers = new ImportOptions(DecimalSign.COMMA, null, null, null, null, List.of("decimal.C:POINT")).toAnswers();
+        Answers answers =
+                new ImportOptions(DecimalSign.COMMA, null, null, null, null, List.of("decimal.C:POINT")).toAnswers();
         Mapping mapping = map("name;price;weight\na;6.164;6.164").with(answers);
 
         assertThat(first(mapping, "price")).isEqualByComparingTo("6164");
         assertThat(first(mapping, "weight")).isEqualByComparingTo("6.16");
         assertThat(mapping.remarks()).isEmpty();
-        assertThat(mapping.questions(mapping.sheet())).extracting(Question::answer).containsExactly("COMMA", "POINT");
+        assertThat(mapping.questions(mapping.sheet()))
+                .extracting(Question::answer)
+                .containsExactly("COMMA", "POINT");
     }
 
     @Test
@@ -58,13 +62,16 @@ class MappingTest {
         Mapping mapping = map("name" + ";month".repeat(110) + "\na" + ";1.250".repeat(110));
 
         assertThat(mapping.openQuestions()).hasSize(1);
-        assertThat(ColumnGroup.of(mapping.sheet())).extracting(it -> it.columns().size()).containsExactly(1, 110);
+        assertThat(ColumnGroup.of(mapping.sheet()))
+                .extracting(it -> it.columns().size())
+                .containsExactly(1, 110);
     }
 
     @Test
     void neverChoosesBetweenTwoColumnsForOneField() {
         Mapping mapping = map("name;Price;PRICE\na;1;2");
-        assertThat(mapping.problems()).containsExactly(Message.of("import.problem.repeated", "price", "Price (B), PRICE (C)"));
+        assertThat(mapping.problems())
+                .containsExactly(Message.of("import.problem.repeated", "price", "Price (B), PRICE (C)"));
 
         Mapping corrected = mapping.with(Answers.NONE.with("column.B", ""));
         assertThat(corrected.settled()).isTrue();
@@ -76,29 +83,39 @@ class MappingTest {
         Mapping mapping = map("colour;price;fax;weight\nred;1;;2");
 
         assertThat(mapping.problems()).containsExactly(Message.of("import.problem.missing", "name"));
-        assertThat(mapping.remarks()).extracting(it -> it.code() + it.columns()).containsExactly("UNUSED_COLUMN[A]", "EMPTY_COLUMN[C]");
+        assertThat(mapping.remarks())
+                .extracting(it -> it.code() + it.columns())
+                .containsExactly("UNUSED_COLUMN[A]", "EMPTY_COLUMN[C]");
     }
 
     @Test
     void reportsMistypedAnswers() {
         Mapping mapping = map("name;price\na;1");
 
-        assertThat(mapping.with(Answers.NONE.with("decimal.Z", "POINT")).remarks()).extracting(Remark::code).containsExactly("UNKNOWN_ANSWER");
-        assertThatThrownBy(() -> mapping.with(Answers.NONE.with("column.B", "cost"))).isInstanceOf(BadInput.class);
-        assertThatThrownBy(() -> mapping.with(Answers.NONE.with("decimal.B", "DOT")).settled()).isInstanceOf(BadInput.class);
+        assertThat(mapping.with(Answers.NONE.with("decimal.Z", "POINT")).remarks())
+                .extracting(Remark::code)
+                .containsExactly("UNKNOWN_ANSWER");
+        assertThatThrownBy(() -> mapping.with(Answers.NONE.with("column.B", "cost")))
+                .isInstanceOf(BadInput.class);
+        assertThatThrownBy(() ->
+                        mapping.with(Answers.NONE.with("decimal.B", "DOT")).settled())
+                .isInstanceOf(BadInput.class);
     }
 
     @Test
     void assignsSeveralSheetsAndAsksOnceAboutTheDatesOfAForm() {
         Mapping mapping = Mapping.of(
                 () -> List.of(SALES, TERM),
-                Stream.of("what;cost\na;1", "start;end\n01/02/2024;03/04/2024").map(new SheetReader()::paste).toList(),
+                Stream.of("what;cost\na;1", "start;end\n01/02/2024;03/04/2024")
+                        .map(new SheetReader()::paste)
+                        .toList(),
                 Answers.NONE);
 
         assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("dateOrder.2.A");
         assertThat(mapping.remarks()).extracting(Remark::code).containsExactly("DATE_ORDER_ASSUMED", "SHEET");
 
-        Mapping corrected = mapping.with(new Answers(Map.of("sheet.1", "sales", "column.1.A", "name", "dateOrder.2.A", "MDY")));
+        Mapping corrected =
+                mapping.with(new Answers(Map.of("sheet.1", "sales", "column.1.A", "name", "dateOrder.2.A", "MDY")));
         assertThat(corrected.settled()).isTrue();
         assertThat(corrected.sheets().get(1).dates("end").order().value()).isEqualTo(DateOrder.MDY);
     }
@@ -106,7 +123,8 @@ class MappingTest {
     @Test
     void showsARepeatedProblemOnceWithItsRows() {
         List<ProblemGroup> groups = ProblemGroup.of(IntStream.rangeClosed(2, 826)
-                .mapToObj(row -> new ProblemGroup.Occurrence(row, "NIT", row == 3 ? "missing" : "«x" + row + "» invalid", "x" + row)));
+                .mapToObj(row -> new ProblemGroup.Occurrence(
+                        row, "NIT", row == 3 ? "missing" : "«x" + row + "» invalid", "x" + row)));
 
         assertThat(groups)
                 .extracting(it -> it.count() + " " + it.message() + ": " + it.rowRanges())
@@ -115,7 +133,9 @@ class MappingTest {
 
     @Test
     void joinsManyHiddenRowsInOneRemark() {
-        List<LeftOut> hidden = IntStream.range(2, 502).mapToObj(row -> new LeftOut(LeftOut.Kind.HIDDEN_ROW, row, "a")).toList();
+        List<LeftOut> hidden = IntStream.range(2, 502)
+                .mapToObj(row -> new LeftOut(LeftOut.Kind.HIDDEN_ROW, row, "a"))
+                .toList();
 
         assertThat(Remark.ofLeftOut(hidden)).extracting(it -> it.rows().size()).containsExactly(500);
     }
@@ -126,7 +146,9 @@ class MappingTest {
 
     private static @Nullable BigDecimal first(Mapping mapping, String field) {
         MappedSheet mapped = mapping.sheet();
-        return mapped.numbers(field).read(mapped.cell(mapped.sheet().lines().get(0), field), "").value();
+        return mapped.numbers(field)
+                .read(mapped.cell(mapped.sheet().lines().get(0), field), "")
+                .value();
     }
 
     private static ImportField field(String key, ImportField.Type type) {

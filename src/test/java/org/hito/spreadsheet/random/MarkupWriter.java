@@ -1,6 +1,5 @@
 package org.hito.spreadsheet.random;
 
-import java.util.zip.CRC32;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -11,6 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -24,52 +24,77 @@ final class MarkupWriter {
     private MarkupWriter() {}
 
     static byte[] html(List<List<WrittenCell>> rows) {
-        String table = table(rows, "tr", it -> it.equals(WrittenCell.COVERED) ? ""
-                : "<td colspan='%d' rowspan='%d'>%s</td>".formatted(it.columns(), it.rows(), it.shown()));
+        String table = table(
+                rows,
+                "tr",
+                it -> it.equals(WrittenCell.COVERED)
+                        ? ""
+                        : "<td colspan='%d' rowspan='%d'>%s</td>".formatted(it.columns(), it.rows(), it.shown()));
         return ("<html><body><table>" + table + "</table></body></html>").getBytes(StandardCharsets.UTF_8);
     }
 
     static byte[] ods(List<List<WrittenCell>> rows) throws IOException {
-        return zip("mimetype", ODS,
-                "META-INF/manifest.xml", """
+        return zip(
+                "mimetype",
+                ODS,
+                "META-INF/manifest.xml",
+                """
                 <manifest:manifest xmlns:manifest="urn:oasis:names:tc:opendocument:xmlns:manifest:1.0">
                 <manifest:file-entry manifest:full-path="/" manifest:media-type="%s"/>
                 <manifest:file-entry manifest:full-path="content.xml" manifest:media-type="text/xml"/>
-                </manifest:manifest>""".formatted(ODS),
-                "content.xml", """
+                </manifest:manifest>"""
+                        .formatted(ODS),
+                "content.xml",
+                """
                 <?xml version="1.0" encoding="UTF-8"?>
                 <office:document-content xmlns:office="%1$s:office:1.0" xmlns:table="%1$s:table:1.0" xmlns:text="%1$s:text:1.0">
                 <office:body><office:spreadsheet><table:table table:name="Datos">%2$s</table:table></office:spreadsheet></office:body>
-                </office:document-content>""".formatted("urn:oasis:names:tc:opendocument:xmlns", table(rows, "table:table-row", MarkupWriter::odsCell)));
+                </office:document-content>"""
+                        .formatted(
+                                "urn:oasis:names:tc:opendocument:xmlns",
+                                table(rows, "table:table-row", MarkupWriter::odsCell)));
     }
 
     static byte[] xlsx(List<List<WrittenCell>> rows, TableFormat format) throws IOException {
         boolean strict = format == TableFormat.XLSX_STRICT;
         String main = strict ? STRICT + "spreadsheetml/main" : OOXML + "spreadsheetml/2006/main";
-        String relations = strict ? STRICT + "officeDocument/relationships" : OOXML + "officeDocument/2006/relationships";
-        return zip("[Content_Types].xml", """
+        String relations =
+                strict ? STRICT + "officeDocument/relationships" : OOXML + "officeDocument/2006/relationships";
+        return zip(
+                "[Content_Types].xml",
+                """
                 <Types xmlns="%1$spackage/2006/content-types">
                 <Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>
                 <Override PartName="/xl/workbook.xml" ContentType="%2$s.sheet.main+xml"/>
                 <Override PartName="/xl/styles.xml" ContentType="%2$s.styles+xml"/>
                 <Override PartName="/xl/worksheets/sheet1.xml" ContentType="%2$s.worksheet+xml"/>
-                </Types>""".formatted(OOXML, "application/vnd.openxmlformats-officedocument.spreadsheetml"),
-                "_rels/.rels", """
+                </Types>"""
+                        .formatted(OOXML, "application/vnd.openxmlformats-officedocument.spreadsheetml"),
+                "_rels/.rels",
+                """
                 <Relationships xmlns="%spackage/2006/relationships">
                 <Relationship Id="rId1" Type="%s/officeDocument" Target="xl/workbook.xml"/>
-                </Relationships>""".formatted(OOXML, relations),
-                "xl/_rels/workbook.xml.rels", """
+                </Relationships>"""
+                        .formatted(OOXML, relations),
+                "xl/_rels/workbook.xml.rels",
+                """
                 <Relationships xmlns="%1$spackage/2006/relationships">
                 <Relationship Id="rId1" Type="%2$s/worksheet" Target="worksheets/sheet1.xml"/>
                 <Relationship Id="rId2" Type="%2$s/styles" Target="styles.xml"/>
-                </Relationships>""".formatted(OOXML, relations),
-                "xl/workbook.xml", """
+                </Relationships>"""
+                        .formatted(OOXML, relations),
+                "xl/workbook.xml",
+                """
                 <workbook xmlns="%s" xmlns:r="%s"><workbookPr date1904="%d"/>
-                <sheets><sheet name="Datos" sheetId="1" r:id="rId1"/></sheets></workbook>""".formatted(main, relations, format == TableFormat.XLSX_1904 ? 1 : 0),
-                "xl/styles.xml", """
+                <sheets><sheet name="Datos" sheetId="1" r:id="rId1"/></sheets></workbook>"""
+                        .formatted(main, relations, format == TableFormat.XLSX_1904 ? 1 : 0),
+                "xl/styles.xml",
+                """
                 <styleSheet xmlns="%s">
-                <cellXfs count="3"><xf numFmtId="0"/><xf numFmtId="10"/><xf numFmtId="14"/></cellXfs></styleSheet>""".formatted(main),
-                "xl/worksheets/sheet1.xml", "<worksheet xmlns='%s'>%s</worksheet>".formatted(main, sheet(rows, format)));
+                <cellXfs count="3"><xf numFmtId="0"/><xf numFmtId="10"/><xf numFmtId="14"/></cellXfs></styleSheet>"""
+                        .formatted(main),
+                "xl/worksheets/sheet1.xml",
+                "<worksheet xmlns='%s'>%s</worksheet>".formatted(main, sheet(rows, format)));
     }
 
     private static String sheet(List<List<WrittenCell>> rows, TableFormat format) {
@@ -83,13 +108,15 @@ final class MarkupWriter {
                     data.append(xlsxCell("%c%d".formatted(column, row), cell, format));
                 }
                 if (cell.columns() * cell.rows() > 1) {
-                    merges.append("<mergeCell ref='%c%d:%c%d'/>".formatted(column, row, column + cell.columns() - 1, row + cell.rows() - 1));
+                    merges.append("<mergeCell ref='%c%d:%c%d'/>"
+                            .formatted(column, row, column + cell.columns() - 1, row + cell.rows() - 1));
                 }
                 column++;
             }
             data.append("</row>");
         }
-        return "<sheetData>" + data + "</sheetData>" + (merges.isEmpty() ? "" : "<mergeCells>" + merges + "</mergeCells>");
+        return "<sheetData>" + data + "</sheetData>"
+                + (merges.isEmpty() ? "" : "<mergeCells>" + merges + "</mergeCells>");
     }
 
     private static String xlsxCell(String address, WrittenCell cell, TableFormat format) {
@@ -113,18 +140,22 @@ final class MarkupWriter {
         }
         String value = "office:value-type='string'";
         if (cell.stored() instanceof BigDecimal number) {
-            value = "office:value-type='%s' office:value='%s'".formatted(cell.percent() ? "percentage" : "float", number);
+            value = "office:value-type='%s' office:value='%s'"
+                    .formatted(cell.percent() ? "percentage" : "float", number);
         } else if (cell.stored() instanceof LocalDate day) {
             value = "office:value-type='date' office:date-value='%s'".formatted(day);
         }
         return """
                 <table:table-cell %s table:number-columns-spanned="%d" table:number-rows-spanned="%d">
-                <text:p>%s</text:p></table:table-cell>""".formatted(value, cell.columns(), cell.rows(), cell.shown());
+                <text:p>%s</text:p></table:table-cell>"""
+                .formatted(value, cell.columns(), cell.rows(), cell.shown());
     }
 
     private static String table(List<List<WrittenCell>> rows, String rowTag, Function<WrittenCell, String> markup) {
         return rows.stream()
-                .map(row -> row.stream().map(markup).collect(Collectors.joining("", "<" + rowTag + ">", "</" + rowTag + ">")))
+                .map(row -> row.stream()
+                        .map(markup)
+                        .collect(Collectors.joining("", "<" + rowTag + ">", "</" + rowTag + ">")))
                 .collect(Collectors.joining());
     }
 

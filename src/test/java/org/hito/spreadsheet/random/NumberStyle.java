@@ -19,7 +19,8 @@ final class NumberStyle {
     NumberStyle(Dice dice) {
         this.dice = dice;
         Locale locale = Locale.forLanguageTag(dice.pick("es-CO", "es-CO", "en-US", "es-MX", "fr-FR", "de-CH"));
-        format = new DecimalFormat(dice.pick("0", "#,##0", "#,##0;(#,##0)", "+0;-0"), DecimalFormatSymbols.getInstance(locale));
+        format = new DecimalFormat(
+                dice.pick("0", "#,##0", "#,##0;(#,##0)", "+0;-0"), DecimalFormatSymbols.getInstance(locale));
         decimals = dice.pick(0, 0, 1, 2, 3, 3, 6);
         format.setMaximumFractionDigits(decimals);
         format.setMinimumFractionDigits(dice.pick(0, decimals));

@@ -1,10 +1,10 @@
 package org.hito.spreadsheet.random;
 
-import java.util.Collections;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
@@ -29,7 +29,16 @@ final class PeriodStyle {
         this.language = language;
         months = split ? dice.pick(1, 3, 6) : dice.pick(0, 0, 1, 3, 6, 12);
         pattern = switch (months) {
-            case 0 -> dice.pick("yyyy-MM-dd", "dd/MM/yyyy", "d.M.yy", "M/d/yyyy", "MM/dd/yyyy '12:00:00 AM'", "yyyyMMdd", "d-MMM-yy", "MMMM d, yyyy");
+            case 0 ->
+                dice.pick(
+                        "yyyy-MM-dd",
+                        "dd/MM/yyyy",
+                        "d.M.yy",
+                        "M/d/yyyy",
+                        "MM/dd/yyyy '12:00:00 AM'",
+                        "yyyyMMdd",
+                        "d-MMM-yy",
+                        "MMMM d, yyyy");
             case 1 -> dice.pick("yyyyMM", "yyyy'M'MM", "yyyy-MM", "yyyy-M", "MM/yyyy", "MMM-yy", "MMMM yyyy");
             case 3 -> dice.pick("yyyy-§", "§-yyyy", "yyyy'Q#'", "'T#' yyyy", "yyyy-'#'", "'§ trimestre de' yyyy");
             case 6 -> dice.pick("yyyy-§", "yyyy-'#'", "yyyy 'S#'", "'Semestre § de' yyyy");
@@ -44,7 +53,9 @@ final class PeriodStyle {
         asText = dice.oneIn(3);
         LocalDate end = LocalDate.of(dice.between(2005, 2012), 12, 31).plusMonths((long) months * dice.between(0, 3));
         for (int left = dice.between(2, 9); left > 0; left--) {
-            end = months == 0 ? end.plusDays(dice.between(1, 35)) : YearMonth.from(end).plusMonths(months).atEndOfMonth();
+            end = months == 0
+                    ? end.plusDays(dice.between(1, 35))
+                    : YearMonth.from(end).plusMonths(months).atEndOfMonth();
             ends.add(end);
         }
         if (dice.oneIn(5)) {
@@ -73,7 +84,8 @@ final class PeriodStyle {
     }
 
     WrittenCell year(LocalDate end) {
-        boolean provisional = !mark.isEmpty() && end.getYear() == Collections.max(ends).getYear();
+        boolean provisional =
+                !mark.isEmpty() && end.getYear() == Collections.max(ends).getYear();
         return provisional ? WrittenCell.text(end.getYear() + mark) : write("yyyy", end);
     }
 

@@ -51,20 +51,25 @@ final class RandomTable {
         periods = new PeriodStyle(dice, Locale.forLanguageTag(spanish ? "es-CO" : "en"), splitPeriods);
         valueHeading = dice.oneIn(4) ? word("Cifra reportada", "Reported") : word("Valor", "Value");
         format = dice.pick(TableFormat.values());
-        layout = dice.oneIn(12) ? Layout.UNNAMED_SERIES : dice.pick(Layout.LONG, Layout.INDICATORS_ACROSS, Layout.PERIODS_ACROSS);
+        layout = dice.oneIn(12)
+                ? Layout.UNNAMED_SERIES
+                : dice.pick(Layout.LONG, Layout.INDICATORS_ACROSS, Layout.PERIODS_ACROSS);
         Collections.rotate(series, dice.between(0, 2));
-        series.subList(layout == Layout.UNNAMED_SERIES ? 1 : dice.between(1, 3), series.size()).clear();
-        List<List<WrittenCell>> columns = switch (layout) {
-            case LONG, UNNAMED_SERIES -> oneValuePerRow(layout == Layout.LONG);
-            case INDICATORS_ACROSS -> indicatorsAcross();
-            case PERIODS_ACROSS -> periodsAcross();
-        };
+        series.subList(layout == Layout.UNNAMED_SERIES ? 1 : dice.between(1, 3), series.size())
+                .clear();
+        List<List<WrittenCell>> columns =
+                switch (layout) {
+                    case LONG, UNNAMED_SERIES -> oneValuePerRow(layout == Layout.LONG);
+                    case INDICATORS_ACROSS -> indicatorsAcross();
+                    case PERIODS_ACROSS -> periodsAcross();
+                };
         addNotes("Cámara de Comercio, informe de gestión", "Serie 2005 - 2024", "");
         for (int i = 0; i < columns.get(0).size(); i++) {
             int row = i;
             rows.add(columns.stream().map(it -> it.get(row)).toList());
         }
-        addNotes("", word("Fuente: DANE, cálculos propios", "Source: World Bank"), "p: provisional", "* Cifras de 2024");
+        addNotes(
+                "", word("Fuente: DANE, cálculos propios", "Source: World Bank"), "p: provisional", "* Cifras de 2024");
     }
 
     List<Value> values() {
@@ -115,7 +120,9 @@ final class RandomTable {
         }
         List<List<WrittenCell>> columns = periodColumns(days);
         if (named) {
-            columns.add(dice.between(0, columns.size()), column(word("Indicador", "Indicator"), sometimesMerged(names).stream()));
+            columns.add(
+                    dice.between(0, columns.size()),
+                    column(word("Indicador", "Indicator"), sometimesMerged(names).stream()));
         }
         columns.add(dice.between(0, columns.size()), column(valueHeading, amounts.stream()));
         distractors(days.size()).forEach(it -> columns.add(dice.between(0, columns.size()), it));
@@ -124,7 +131,8 @@ final class RandomTable {
 
     private List<List<WrittenCell>> indicatorsAcross() {
         List<List<WrittenCell>> columns = periodColumns(periods.ends());
-        series.forEach(it -> columns.add(column(it.name(), periods.ends().stream().map(day -> measure(it, day)))));
+        series.forEach(
+                it -> columns.add(column(it.name(), periods.ends().stream().map(day -> measure(it, day)))));
         distractors(periods.ends().size()).forEach(it -> columns.add(dice.between(0, columns.size()), it));
         return columns;
     }
@@ -132,19 +140,24 @@ final class RandomTable {
     private List<List<WrittenCell>> periodsAcross() {
         List<List<WrittenCell>> columns = distractors(series.size());
         int position = dice.between(0, columns.size());
-        columns.add(position, column(dice.pick(word("Indicador", "Indicator"), word("Concepto", "Series Name")),
-                series.stream().map(it -> WrittenCell.text(it.name()))));
+        columns.add(
+                position,
+                column(
+                        dice.pick(word("Indicador", "Indicator"), word("Concepto", "Series Name")),
+                        series.stream().map(it -> WrittenCell.text(it.name()))));
         if (splitPeriods) {
             for (List<WrittenCell> column : columns) {
                 column.set(0, column.get(0).merged(1, 2));
                 column.add(1, WrittenCell.COVERED);
             }
         }
-        List<WrittenCell> years = merged(periods.ends().stream().map(periods::year).toList(), true);
+        List<WrittenCell> years =
+                merged(periods.ends().stream().map(periods::year).toList(), true);
         int first = dice.between(position + 1, columns.size());
         for (int i = 0; i < years.size(); i++) {
             LocalDate day = periods.ends().get(i);
-            List<WrittenCell> column = new ArrayList<>(splitPeriods ? List.of(years.get(i), periods.part(day)) : List.of(periods.whole(day)));
+            List<WrittenCell> column = new ArrayList<>(
+                    splitPeriods ? List.of(years.get(i), periods.part(day)) : List.of(periods.whole(day)));
             series.forEach(it -> column.add(measure(it, day)));
             columns.add(first + i, column);
         }
@@ -153,27 +166,41 @@ final class RandomTable {
 
     private List<List<WrittenCell>> periodColumns(List<LocalDate> days) {
         if (!splitPeriods) {
-            String heading = dice.pick(word("Fecha", "Date"), word("Periodo", "Period"), word("Fecha de corte", "Reference date"));
+            String heading = dice.pick(
+                    word("Fecha", "Date"), word("Periodo", "Period"), word("Fecha de corte", "Reference date"));
             return new ArrayList<>(List.of(column(heading, days.stream().map(periods::whole))));
         }
-        String part = switch (periods.months()) {
-            case 1 -> word("Mes", "Month");
-            case 3 -> word("Trimestre", "Quarter");
-            default -> word("Semestre", "Semester");
-        };
+        String part =
+                switch (periods.months()) {
+                    case 1 -> word("Mes", "Month");
+                    case 3 -> word("Trimestre", "Quarter");
+                    default -> word("Semestre", "Semester");
+                };
         return new ArrayList<>(List.of(
-                column(word("Año", "Year"), sometimesMerged(days.stream().map(periods::year).toList()).stream()),
-                column(dice.oneIn(5) ? word("Periodo", "Period") : part, days.stream().map(periods::part))));
+                column(
+                        word("Año", "Year"),
+                        sometimesMerged(days.stream().map(periods::year).toList()).stream()),
+                column(
+                        dice.oneIn(5) ? word("Periodo", "Period") : part,
+                        days.stream().map(periods::part))));
     }
 
     /** Columns that must never be read as measurements. */
     private List<List<WrittenCell>> distractors(int count) {
         List<List<WrittenCell>> columns = new ArrayList<>();
-        columns.add(column(dice.pick("No.", "#", "Item"), IntStream.rangeClosed(1, count).mapToObj(WrittenCell::integer)));
-        for (String heading : List.of(word("Línea base", "Baseline"), word("Meta 2030", "Target"), word("Muestra", "Sample"))) {
-            columns.add(column(heading, Stream.generate(() -> numbers.write(numbers.next(), "")).limit(count)));
+        columns.add(column(
+                dice.pick("No.", "#", "Item"), IntStream.rangeClosed(1, count).mapToObj(WrittenCell::integer)));
+        for (String heading :
+                List.of(word("Línea base", "Baseline"), word("Meta 2030", "Target"), word("Muestra", "Sample"))) {
+            columns.add(column(
+                    heading,
+                    Stream.generate(() -> numbers.write(numbers.next(), "")).limit(count)));
         }
-        columns.add(column(word("Observaciones", "Remarks"), Stream.generate(() -> dice.pick("", "Dato \"revisado\"; ver acta", "Dos\nlíneas")).limit(count).map(WrittenCell::text)));
+        columns.add(column(
+                word("Observaciones", "Remarks"),
+                Stream.generate(() -> dice.pick("", "Dato \"revisado\"; ver acta", "Dos\nlíneas"))
+                        .limit(count)
+                        .map(WrittenCell::text)));
         columns.removeIf(it -> !dice.oneIn(5));
         return columns;
     }
@@ -196,7 +223,8 @@ final class RandomTable {
         List<WrittenCell> merged = new ArrayList<>();
         while (merged.size() < cells.size()) {
             WrittenCell first = cells.get(merged.size());
-            int run = (int) cells.stream().skip(merged.size()).takeWhile(first::equals).count();
+            int run = (int)
+                    cells.stream().skip(merged.size()).takeWhile(first::equals).count();
             merged.add(across ? first.merged(run, 1) : first.merged(1, run));
             merged.addAll(Collections.nCopies(run - 1, WrittenCell.COVERED));
         }
@@ -208,7 +236,8 @@ final class RandomTable {
     }
 
     private static List<WrittenCell> column(String heading, Stream<WrittenCell> cells) {
-        return new ArrayList<>(Stream.concat(Stream.of(WrittenCell.text(heading)), cells).toList());
+        return new ArrayList<>(
+                Stream.concat(Stream.of(WrittenCell.text(heading)), cells).toList());
     }
 
     private String word(String inSpanish, String inEnglish) {

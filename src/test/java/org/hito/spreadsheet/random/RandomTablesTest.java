@@ -46,8 +46,13 @@ class RandomTablesTest {
     /** Returns whether the importer asked anything. */
     private static boolean checkImport(long seed) throws IOException {
         RandomTable table = new RandomTable(seed);
-        MeasurementSchema schema = new MeasurementSchema(TEXTS, RandomTable.SERIES.stream().map(it -> TestIndicators.of(it.name(), it.unit())).toList());
-        Mapping mapping = Mapping.of(schema, List.of(new SheetReader().open(table.fileName(), table.save())), Answers.NONE);
+        MeasurementSchema schema = new MeasurementSchema(
+                TEXTS,
+                RandomTable.SERIES.stream()
+                        .map(it -> TestIndicators.of(it.name(), it.unit()))
+                        .toList());
+        Mapping mapping =
+                Mapping.of(schema, List.of(new SheetReader().open(table.fileName(), table.save())), Answers.NONE);
         boolean asked = !mapping.settled();
         if (asked) {
             mapping = answered(mapping, table);
@@ -68,7 +73,8 @@ class RandomTablesTest {
 
     /** Answers only what is asked, so that an answer cannot hide a silent guess. */
     private static Mapping answered(Mapping proposed, RandomTable table) {
-        Mapping mapping = proposed.problems().isEmpty() || !proposed.sheet().sheet().header().contains(table.valueHeading())
+        Mapping mapping = proposed.problems().isEmpty()
+                        || !proposed.sheet().sheet().header().contains(table.valueHeading())
                 ? proposed
                 : proposed.with(Answers.NONE.with(MeasurementSchema.VALUE_COLUMN_ANSWER, table.valueHeading()));
         Answers answers = Answers.NONE;
@@ -82,7 +88,8 @@ class RandomTablesTest {
         return switch (question.key().replaceFirst("\\..*", "")) {
             case Answers.DECIMAL -> table.decimalComma() ? "COMMA" : "POINT";
             case Answers.DATE_ORDER -> table.monthFirst() ? "MDY" : "DMY";
-            case Answers.PERIOD_KIND -> Map.of(1, "MONTH", 3, "QUARTER", 6, "SEMESTER").get(table.monthsPerPeriod());
+            case Answers.PERIOD_KIND ->
+                Map.of(1, "MONTH", 3, "QUARTER", 6, "SEMESTER").get(table.monthsPerPeriod());
             case MeasurementSchema.INDICATOR_ANSWER -> table.values().get(0).indicator();
             default -> null;
         };

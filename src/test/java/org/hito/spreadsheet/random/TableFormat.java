@@ -47,7 +47,9 @@ enum TableFormat {
         String text = rows.stream()
                 .map(row -> row.stream()
                         .map(WrittenCell::shown)
-                        .map(it -> quoteAll || Stream.of(separator, "\"", "\n").anyMatch(it::contains) ? '"' + it.replace("\"", "\"\"") + '"' : it)
+                        .map(it -> quoteAll || Stream.of(separator, "\"", "\n").anyMatch(it::contains)
+                                ? '"' + it.replace("\"", "\"\"") + '"'
+                                : it)
                         .collect(Collectors.joining(separator, "", separator.repeat(Math.max(0, width - row.size())))))
                 .collect(Collectors.joining(dice.pick("\n", "\r\n")));
         return dice.pick(

@@ -29,7 +29,8 @@ final class XlsWriter {
                     WrittenCell cell = rows.get(row).get(column);
                     fill(target.createCell(column), cell, workbook.createCellStyle());
                     if (cell.columns() * cell.rows() > 1) {
-                        sheet.addMergedRegion(new CellRangeAddress(row, row + cell.rows() - 1, column, column + cell.columns() - 1));
+                        sheet.addMergedRegion(
+                                new CellRangeAddress(row, row + cell.rows() - 1, column, column + cell.columns() - 1));
                     }
                 }
             }

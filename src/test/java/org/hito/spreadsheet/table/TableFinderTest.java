@@ -19,10 +19,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TableFinderTest {
 
     private static final Set<String> WORDS = Set.of("Nombre", "Municipio", "Correo", "Indicador", "Valor", "Empresa");
-    private static final ToIntFunction<List<String>> KNOWN = row -> (int) row.stream().distinct().filter(WORDS::contains).count();
+    private static final ToIntFunction<List<String>> KNOWN =
+            row -> (int) row.stream().distinct().filter(WORDS::contains).count();
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             Indicador;2024;;2025pr;~;I;II;I;II~A;1;2;3;4         | Indicador;2024 I;2024 II;2025pr I;2025pr II
             Cuentas~;2024;;2025~Indicador;Nov;Dic;Ene~A;1;2;3    | Indicador;2024 Nov;2024 Dic;2025 Ene
             Indicador;2024;2025;~;4;1;2~A;1;2;3                  | Indicador;2024 4;2025 1;2025 2
@@ -49,7 +53,10 @@ class TableFinderTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             ~Fuente: DANE~pr preliminar~Sujeto a cambios | FOOTNOTE FOOTNOTE FOOTNOTE
             Total: 1~* Cifras provisionales              | TOTAL FOOTNOTE
             Fuente:;DANE                                 | FOOTNOTE
@@ -65,7 +72,16 @@ class TableFinderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Fuente Clara", "~Notas y Acordes", "Total Gas;Urrao", "Suma;901.777.001-0;Empresa", "Total 360;;Empresa", "Nota: nuevas~Mieles", "~Asociación de productores de panela del norte S.A.S."})
+    @ValueSource(
+            strings = {
+                "Fuente Clara",
+                "~Notas y Acordes",
+                "Total Gas;Urrao",
+                "Suma;901.777.001-0;Empresa",
+                "Total 360;;Empresa",
+                "Nota: nuevas~Mieles",
+                "~Asociación de productores de panela del norte S.A.S."
+            })
     void keeps_a_real_last_row(String end) {
         assertThat(read("Nombre;Municipio~A;Urrao~" + end, null).lines()).hasSize(2);
     }
@@ -84,7 +100,8 @@ class TableFinderTest {
         String start = "Indicador;2024~;I;II~A;1;2~Indicador;2024~";
 
         assertThat(read(start + ";I;II~B;3;4", null).lines()).hasSize(2);
-        assertThat(read(start + ";III;IV~A;3;4", null).left()).containsExactly(new LeftOut(LeftOut.Kind.OTHER_TABLE, 4, "Indicador"));
+        assertThat(read(start + ";III;IV~A;3;4", null).left())
+                .containsExactly(new LeftOut(LeftOut.Kind.OTHER_TABLE, 4, "Indicador"));
     }
 
     @Test

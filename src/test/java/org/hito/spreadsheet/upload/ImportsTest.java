@@ -35,13 +35,26 @@ class ImportsTest {
 
     private static final String PREVIEW = "/preview/";
 
-    @Autowired Imports imports;
-    @Autowired UploadStore store;
-    @Autowired ImportProgress progress;
-    @Autowired CurrentActor actor;
-    @Autowired As as;
-    @Autowired JdbcTemplate jdbc;
-    @Autowired ApplicationEventPublisher events;
+    @Autowired
+    Imports imports;
+
+    @Autowired
+    UploadStore store;
+
+    @Autowired
+    ImportProgress progress;
+
+    @Autowired
+    CurrentActor actor;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    ApplicationEventPublisher events;
 
     private final Prices prices = new Prices();
 
@@ -60,8 +73,13 @@ class ImportsTest {
             if (!allowed) {
                 throw new NotAllowed("problem.not-signed-in");
             }
-            ImportField price = ImportField.of("price", Message.text("Price"), ImportField.Type.NUMBER).asRequired();
-            return () -> List.of(new ImportTarget("prices", Message.text("Prices"), List.of(price), new Vocabulary<String>().add("price", List.of("price"))));
+            ImportField price = ImportField.of("price", Message.text("Price"), ImportField.Type.NUMBER)
+                    .asRequired();
+            return () -> List.of(new ImportTarget(
+                    "prices",
+                    Message.text("Prices"),
+                    List.of(price),
+                    new Vocabulary<String>().add("price", List.of("price"))));
         }
 
         @Override
@@ -84,14 +102,18 @@ class ImportsTest {
         Answers answers = new Answers(Map.of("column.B", "price", "decimal.B", "POINT"));
         asOwner(() -> imports.preview(prices, imports.open(prices, first, answers)));
         assertThat(open(first).mapping().settled()).isTrue();
-        assertThat(asOwner(() -> store.summary(first)).orElseThrow().remarks()).extracting(Remark::code).containsExactly("UNUSED_COLUMN");
+        assertThat(asOwner(() -> store.summary(first)).orElseThrow().remarks())
+                .extracting(Remark::code)
+                .containsExactly("UNUSED_COLUMN");
 
         String sameHeadings = upload("Item;Cost\nb;7");
         assertThat(sameHeadings).isEqualTo(Upload.columnsPath(id(sameHeadings)));
         assertThat(open(id(sameHeadings)).mapping().sheet().columns("price")).containsExactly(1);
         String ambiguous = upload("item;cost\nb;2.500");
         assertThat(ambiguous).isEqualTo(Upload.columnsPath(id(ambiguous)));
-        assertThat(open(id(ambiguous)).mapping().openQuestions()).extracting(Question::key).containsExactly("decimal.B");
+        assertThat(open(id(ambiguous)).mapping().openQuestions())
+                .extracting(Question::key)
+                .containsExactly("decimal.B");
     }
 
     @Test
@@ -99,7 +121,8 @@ class ImportsTest {
         UUID id = id(upload("price\n7"));
         Actor other = Actor.person(as.view("professional").id());
 
-        assertThatThrownBy(() -> actor.as(other, () -> imports.open(prices, id))).isInstanceOf(NotFound.class);
+        assertThatThrownBy(() -> actor.as(other, () -> imports.open(prices, id)))
+                .isInstanceOf(NotFound.class);
         assertThat(actor.as(other, () -> store.summary(id))).isEmpty();
         assertThat(actor.as(other, () -> store.delete(id))).isFalse();
         assertThatThrownBy(() -> asOwner(() -> imports.open(new Prices(), id))).isInstanceOf(NotFound.class);

@@ -17,7 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DateColumnTest {
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
             2023p | 2023-12-31
             2024pr | 2024-12-31
             2022 (p) | 2022-12-31
@@ -51,7 +55,11 @@ class DateColumnTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
             Fecha | 10/01/2026;11/30/2026 | false | 2026-10-01;2026-11-30
             Fecha | 10/01/2026;30/11/2026 | false | 2026-01-10;2026-11-30
             Fecha | 10/01/2026;2026-11-30 | true | 2026-01-10;2026-11-30
@@ -73,7 +81,11 @@ class DateColumnTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
             Año;Mes | 2025;Enero | 2025-01-31
             Mes;Año | 2;2,025 | 2025-02-28
             Año;Trimestre | 2025p;2 | 2025-06-30
@@ -84,11 +96,16 @@ class DateColumnTest {
             Año;Mes | 2025;Total | INCOMPLETE_PERIOD
             """)
     void joinsColumns(String headings, String texts, String expected) {
-        assertThat(alone(PeriodParts.ofColumns(List.of(headings.split(";")), cells(texts)))).isEqualTo(expected);
+        assertThat(alone(PeriodParts.ofColumns(List.of(headings.split(";")), cells(texts))))
+                .isEqualTo(expected);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
             2024pr;III | 2024-09-30
             Serie;2024;2024 | 2024-12-31
             Semestre;2024;I | 2024-06-30
@@ -110,7 +127,9 @@ class DateColumnTest {
 
     @Test
     void offersOnlyTheKindsThatFitEveryCell() {
-        assertThat(DateColumn.of("", cells("2025-2;2025-3"), null, null).periodKind().readings(Locale.ENGLISH))
+        assertThat(DateColumn.of("", cells("2025-2;2025-3"), null, null)
+                        .periodKind()
+                        .readings(Locale.ENGLISH))
                 .isEqualTo(Map.of(PeriodKind.MONTH, "February 28, 2025", PeriodKind.QUARTER, "June 30, 2025"));
     }
 
@@ -119,7 +138,8 @@ class DateColumnTest {
         List<Cell> cells = cells("2025-2;2025-3;03/04/2025;30/04/2025");
         DateColumn column = DateColumn.of("", cells, DateOrder.MDY, PeriodKind.SEMESTER);
 
-        assertThat(cells).map(it -> outcome(column.read(it)))
+        assertThat(cells)
+                .map(it -> outcome(column.read(it)))
                 .containsExactly("2025-12-31", "OTHER_PERIOD_KIND", "2025-03-04", "OTHER_DATE_ORDER");
     }
 
@@ -132,6 +152,7 @@ class DateColumnTest {
     }
 
     private static String outcome(Reading<DateRange> reading) {
-        return String.valueOf(reading.value() == null ? reading.error() : reading.value().last());
+        return String.valueOf(
+                reading.value() == null ? reading.error() : reading.value().last());
     }
 }

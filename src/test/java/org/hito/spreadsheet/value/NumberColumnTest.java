@@ -17,7 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NumberColumnTest {
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
             6.164;7.25;0.125 | SETTLED | 6.16;7.25;0.13
             6.164;0.125 | SETTLED | 6.16;0.13
             6.164;7,25 | SETTLED | 6164;7.25
@@ -39,7 +43,11 @@ class NumberColumnTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
             (1.250) | USD | -1250
             $ (1.250,5) | USD | -1250.5
             (3,5 %) | % | -3.5
@@ -75,7 +83,8 @@ class NumberColumnTest {
     void readsPublishedForms(String text, String unit, String expected) {
         Cell cell = Cell.of(text);
 
-        assertThat(outcome(NumberColumn.of(List.of(cell), null).read(cell, unit))).isEqualTo(expected);
+        assertThat(outcome(NumberColumn.of(List.of(cell), null).read(cell, unit)))
+                .isEqualTo(expected);
     }
 
     @Test
@@ -95,8 +104,11 @@ class NumberColumnTest {
 
         assertThat(column.decimal().assumed()).isTrue();
         assertThat(outcome(column.read(stored, ""))).isEqualTo("2.68");
-        assertThat(outcome(column.read(Cell.ofPercent(new BigDecimal("12.5")), "%"))).isEqualTo("12.5");
-        assertThat(column.read(Cell.of(new BigDecimal("0.30000000000000004")), "").rounded()).isFalse();
+        assertThat(outcome(column.read(Cell.ofPercent(new BigDecimal("12.5")), "%")))
+                .isEqualTo("12.5");
+        assertThat(column.read(Cell.of(new BigDecimal("0.30000000000000004")), "")
+                        .rounded())
+                .isFalse();
     }
 
     private static String outcome(Reading<BigDecimal> reading) {

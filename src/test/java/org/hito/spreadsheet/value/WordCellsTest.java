@@ -9,7 +9,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WordCellsTest {
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
             S | true |
             SÍ. | true |
             ✓ | true |
@@ -22,7 +26,11 @@ class WordCellsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
             Roa, Ana <a@example.org>; | a@example.org
             mailto:a@example.org?subject=Hola | a@example.org
             a@example.org ::: b@example.org | a@example.org b@example.org
@@ -32,5 +40,4 @@ class WordCellsTest {
     void extractsAddresses(String text, String expected) {
         assertThat(MailCell.addresses(text)).containsExactly(expected.split(" "));
     }
-
 }

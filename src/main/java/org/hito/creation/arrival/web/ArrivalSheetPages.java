@@ -43,7 +43,12 @@ class ArrivalSheetPages {
     private final ArrivalTemplate template;
     private final FormCommands forms;
 
-    ArrivalSheetPages(InitiativeImporter importer, Imports imports, UploadForm uploadForm, ArrivalTemplate template, FormCommands forms) {
+    ArrivalSheetPages(
+            InitiativeImporter importer,
+            Imports imports,
+            UploadForm uploadForm,
+            ArrivalTemplate template,
+            FormCommands forms) {
         this.importer = importer;
         this.imports = imports;
         this.uploadForm = uploadForm;
@@ -60,7 +65,10 @@ class ArrivalSheetPages {
 
     @PostMapping("/initiatives/brought-in/file")
     @NotACommand(NotACommand.Reason.UPLOAD)
-    String upload(@RequestParam(required = false) @Nullable List<MultipartFile> file, Model model, HttpServletResponse response) {
+    String upload(
+            @RequestParam(required = false) @Nullable List<MultipartFile> file,
+            Model model,
+            HttpServletResponse response) {
         return uploadForm.submit(importer, null, () -> UploadedFile.of(file), model, response, this::blank);
     }
 
@@ -75,7 +83,8 @@ class ArrivalSheetPages {
         ReadSheets read = importer.read(mapping);
         model.addAttribute("upload", upload);
         model.addAttribute("read", read);
-        model.addAttribute("summary", new MappingSummary(MappingSummary.of(mapping).sheets(), List.of()));
+        model.addAttribute(
+                "summary", new MappingSummary(MappingSummary.of(mapping).sheets(), List.of()));
         model.addAttribute("answers", read.faults().isEmpty() ? importer.values(mapping, read.data()) : List.of());
         return "creation/arrival-preview";
     }

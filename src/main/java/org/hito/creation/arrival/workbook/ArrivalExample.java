@@ -77,6 +77,8 @@ class ArrivalExample {
     }
 
     private static Map<String, List<String>> parameters(JsonNode row) {
-        return row.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, it -> List.of(it.getValue().asString(""))));
+        return row.propertyStream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, it -> List.of(it.getValue().asString(""))));
     }
 }

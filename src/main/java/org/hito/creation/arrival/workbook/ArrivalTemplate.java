@@ -75,9 +75,7 @@ public class ArrivalTemplate {
 
     private String cell(FormField field, JsonNode answer) {
         if (answer.isArray()) {
-            return answer.valueStream()
-                    .map(it -> label(field, it.asString("")))
-                    .collect(Collectors.joining("; "));
+            return answer.valueStream().map(it -> label(field, it.asString(""))).collect(Collectors.joining("; "));
         }
         if (field.type() == FieldType.CHECKBOX) {
             return answer.asBoolean(false) ? text("creation.arrival.sheet.yes") : "";
@@ -86,7 +84,11 @@ public class ArrivalTemplate {
     }
 
     private static String label(FormField field, String value) {
-        return field.options().stream().filter(it -> it.value().equals(value)).findFirst().map(FormOption::label).orElse(value);
+        return field.options().stream()
+                .filter(it -> it.value().equals(value))
+                .findFirst()
+                .map(FormOption::label)
+                .orElse(value);
     }
 
     /** What can be chosen in each column. */

@@ -113,7 +113,10 @@ record CellAnswer(FieldCell source, List<String> values, @Nullable String error,
         Boolean yes = reading.value();
         return yes == null
                 ? unread(source, reading)
-                : value(source, yes.toString(), !yes && source.field().key().equals("constituted") ? Note.NOT_CONSTITUTED : null);
+                : value(
+                        source,
+                        yes.toString(),
+                        !yes && source.field().key().equals("constituted") ? Note.NOT_CONSTITUTED : null);
     }
 
     /** The register lists several chain links for a firm, but an initiative takes one. */
@@ -157,6 +160,10 @@ record CellAnswer(FieldCell source, List<String> values, @Nullable String error,
 
     /** Keeps the text, so that the form also rejects the answers if a client submits them. */
     private static CellAnswer unread(FieldCell source, Reading<?> reading) {
-        return new CellAnswer(source, List.of(source.text()), Objects.requireNonNull(reading.error()).key(), null);
+        return new CellAnswer(
+                source,
+                List.of(source.text()),
+                Objects.requireNonNull(reading.error()).key(),
+                null);
     }
 }

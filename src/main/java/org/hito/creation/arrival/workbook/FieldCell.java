@@ -15,14 +15,25 @@ import org.hito.spreadsheet.value.NumberColumn;
  * @param heading what the file calls the field
  * @param numbers supplies the reader of its column, as {@code dates} does
  */
-record FieldCell(FormField field, Sheet.Line line, int column, String heading, Supplier<NumberColumn> numbers, Supplier<DateColumn> dates) {
+record FieldCell(
+        FormField field,
+        Sheet.Line line,
+        int column,
+        String heading,
+        Supplier<NumberColumn> numbers,
+        Supplier<DateColumn> dates) {
 
     /** The cells of a row in a sheet with one column for each field. */
     static List<FieldCell> of(SheetPart part, MappedSheet sheet, Sheet.Line line) {
         return part.fields().stream()
                 .filter(it -> sheet.has(it.key()))
-                .map(it -> new FieldCell(it, line, sheet.columns(it.key()).get(0), sheet.heading(it.key()),
-                        () -> sheet.numbers(it.key()), () -> sheet.dates(it.key())))
+                .map(it -> new FieldCell(
+                        it,
+                        line,
+                        sheet.columns(it.key()).get(0),
+                        sheet.heading(it.key()),
+                        () -> sheet.numbers(it.key()),
+                        () -> sheet.dates(it.key())))
                 .toList();
     }
 

@@ -35,7 +35,9 @@ final class FormVocabulary {
     /** Maps the form's own labels to the keys of their fields. */
     Vocabulary<String> labels(SheetPart part) {
         Vocabulary<String> labels = new Vocabulary<>();
-        part.fields().stream().flatMap(this::translated).forEach(it -> labels.add(it.key(), List.of(it.label(), it.key())));
+        part.fields().stream()
+                .flatMap(this::translated)
+                .forEach(it -> labels.add(it.key(), List.of(it.label(), it.key())));
         return labels;
     }
 
@@ -55,7 +57,8 @@ final class FormVocabulary {
 
     /** The option that a text names, or else the only one that has all its words: "euros" means "Euros (EUR)". */
     Optional<String> option(FormField field, String text) {
-        String named = options.computeIfAbsent(field.path(), it -> optionWords(field)).find(text);
+        String named =
+                options.computeIfAbsent(field.path(), it -> optionWords(field)).find(text);
         if (named != null) {
             return Optional.of(named);
         }
@@ -82,7 +85,9 @@ final class FormVocabulary {
     }
 
     private List<String> synonyms(String key) {
-        return Stream.of(key, key + ".also").flatMap(it -> Vocabulary.words(texts, it).stream()).toList();
+        return Stream.of(key, key + ".also")
+                .flatMap(it -> Vocabulary.words(texts, it).stream())
+                .toList();
     }
 
     private Stream<FormOption> allOptions(FormField field) {

@@ -44,7 +44,15 @@ public class InitiativeImporter implements Importer {
     private final UploadStore uploads;
     private final MessageSource texts;
 
-    InitiativeImporter(BringInInitiativeStart start, KnownNames known, ArrivalExample example, FormCommands forms, FormTextSource formTexts, StartDrafts drafts, UploadStore uploads, MessageSource texts) {
+    InitiativeImporter(
+            BringInInitiativeStart start,
+            KnownNames known,
+            ArrivalExample example,
+            FormCommands forms,
+            FormTextSource formTexts,
+            StartDrafts drafts,
+            UploadStore uploads,
+            MessageSource texts) {
         this.start = start;
         this.known = known;
         this.example = example;
@@ -108,7 +116,8 @@ public class InitiativeImporter implements Importer {
         node.forEach(it -> printNumbers(it, locale));
         for (Map.Entry<String, JsonNode> field : node.properties()) {
             if (field.getValue().isNumber()) {
-                field.setValue(JsonNodeFactory.instance.stringNode(ValueText.number(field.getValue().decimalValue(), locale)));
+                field.setValue(JsonNodeFactory.instance.stringNode(
+                        ValueText.number(field.getValue().decimalValue(), locale)));
             }
         }
     }

@@ -39,12 +39,15 @@ final class InitiativeSchema implements ImportSchema {
         this.words = words;
         parts = SheetPart.of(form.schema(), Message.of("creation.arrival.sheet").in(texts));
         questionLayout = new QuestionLayout(parts.get(0), words, texts);
-        targets = Stream.concat(parts.stream().map(it -> target(it, words)), Stream.of(questionLayout.target())).toList();
+        targets = Stream.concat(parts.stream().map(it -> target(it, words)), Stream.of(questionLayout.target()))
+                .toList();
         optionSheets = Vocabulary.words(texts, "creation.arrival.sheet.words");
     }
 
     private static ImportTarget target(SheetPart part, FormVocabulary words) {
-        List<ImportField> fields = part.fields().stream().map(it -> ImportField.of(it.key(), Message.text(it.label()), type(it))).toList();
+        List<ImportField> fields = part.fields().stream()
+                .map(it -> ImportField.of(it.key(), Message.text(it.label()), type(it)))
+                .toList();
         return new ImportTarget(part.key(), Message.text(part.name()), fields, words.headings(part));
     }
 
@@ -64,12 +67,16 @@ final class InitiativeSchema implements ImportSchema {
     /** A sheet of questions and answers needs no headings. */
     @Override
     public List<Sheet> sheets(Workbook workbook) {
-        return workbook.grids().stream().filter(it -> !it.hidden()).map(this::table).toList();
+        return workbook.grids().stream()
+                .filter(it -> !it.hidden())
+                .map(this::table)
+                .toList();
     }
 
     private Sheet table(Grid grid) {
         Sheet sheet = Sheet.of(grid, this::knownHeadings, null);
-        return knownHeadings(sheet.header()) < 2 && questionLayout.questionColumn(grid.rows()).isPresent()
+        return knownHeadings(sheet.header()) < 2
+                        && questionLayout.questionColumn(grid.rows()).isPresent()
                 ? Sheet.of(grid, this::knownHeadings, 0)
                 : sheet;
     }
@@ -79,11 +86,15 @@ final class InitiativeSchema implements ImportSchema {
         if (listsOptions(sheet.name())) {
             return Optional.empty();
         }
-        return ImportSchema.super.proposeTarget(sheet)
+        return ImportSchema.super
+                .proposeTarget(sheet)
                 .filter(it -> !holdsQuestions(it) && isDistinctive(it, sheet))
-                .or(() -> Optional.of(questionLayout.target()).filter(it -> questionLayout.questionColumn(sheet.lines()).isPresent()))
+                .or(() -> Optional.of(questionLayout.target())
+                        .filter(it ->
+                                questionLayout.questionColumn(sheet.lines()).isPresent()))
                 .or(() -> targets.stream()
-                        .filter(it -> part(it).name().equalsIgnoreCase(sheet.name()) && it.headings().count(sheet.header()) > 0)
+                        .filter(it -> part(it).name().equalsIgnoreCase(sheet.name())
+                                && it.headings().count(sheet.header()) > 0)
                         .findFirst());
     }
 
@@ -101,7 +112,10 @@ final class InitiativeSchema implements ImportSchema {
             return questionLayout.proposeColumns(sheet);
         }
         Vocabulary<String> labels = words.labels(part(target));
-        Set<String> labelled = sheet.header().stream().map(labels::find).filter(Objects::nonNull).collect(Collectors.toSet());
+        Set<String> labelled = sheet.header().stream()
+                .map(labels::find)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
         List<@Nullable String> keys = new ArrayList<>(target.recognise(sheet));
         for (int column = 0; column < keys.size(); column++) {
             if (labelled.contains(keys.get(column))) {

@@ -38,10 +38,12 @@ final class QuestionLayout {
         Map<String, FormField> byKey = part.fields().stream().collect(Collectors.toMap(FormField::key, it -> it));
         labels = words.labels(part).map(byKey::get);
         List<ImportField> fields = Stream.of(QUESTION, ANSWER)
-                .map(it -> ImportField.of(it, Message.of("creation.arrival.sheet." + it), ImportField.Type.TEXT).asRequired())
+                .map(it -> ImportField.of(it, Message.of("creation.arrival.sheet." + it), ImportField.Type.TEXT)
+                        .asRequired())
                 .toList();
         Vocabulary<String> headings = new Vocabulary<>();
-        fields.forEach(it -> headings.add(it.key(), Vocabulary.words(texts, it.label().key() + ".also")));
+        fields.forEach(
+                it -> headings.add(it.key(), Vocabulary.words(texts, it.label().key() + ".also")));
         target = new ImportTarget("questions", Message.of("creation.arrival.sheet.questions"), fields, headings);
     }
 
@@ -52,7 +54,11 @@ final class QuestionLayout {
     /** The first column that names several fields. */
     OptionalInt questionColumn(List<Sheet.Line> rows) {
         return IntStream.range(0, COLUMNS_SEARCHED)
-                .filter(column -> labels.count(rows.stream().limit(Sheet.MOST_TITLES).map(it -> it.cell(column)).toList()) > 1)
+                .filter(column -> labels.count(rows.stream()
+                                .limit(Sheet.MOST_TITLES)
+                                .map(it -> it.cell(column))
+                                .toList())
+                        > 1)
                 .findFirst();
     }
 
@@ -81,8 +87,15 @@ final class QuestionLayout {
             if (field == null || cells.containsKey(field.key()) || !sheet.has(ANSWER)) {
                 unused.accept(line);
             } else {
-                cells.put(field.key(), new FieldCell(field, line, sheet.columns(ANSWER).get(0), sheet.cell(line, QUESTION).text(),
-                        () -> sheet.numbers(ANSWER), () -> dates));
+                cells.put(
+                        field.key(),
+                        new FieldCell(
+                                field,
+                                line,
+                                sheet.columns(ANSWER).get(0),
+                                sheet.cell(line, QUESTION).text(),
+                                () -> sheet.numbers(ANSWER),
+                                () -> dates));
             }
         }
         return List.copyOf(cells.values());

@@ -14,7 +14,12 @@ import tools.jackson.databind.node.ObjectNode;
  * @param problems the faults, each message once
  * @param warnings every assumption, and everything that was not used
  */
-public record ReadSheets(ObjectNode data, List<Fault> faults, List<String> unused, List<ProblemGroup> problems, List<ImportWarning> warnings) {
+public record ReadSheets(
+        ObjectNode data,
+        List<Fault> faults,
+        List<String> unused,
+        List<ProblemGroup> problems,
+        List<ImportWarning> warnings) {
 
     /**
      * @param row as a spreadsheet counts; 0 where the whole sheet is meant

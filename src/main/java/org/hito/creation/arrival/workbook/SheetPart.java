@@ -16,7 +16,10 @@ record SheetPart(String list, String name, List<FormField> fields) {
     /** The first part has the fields outside the lists, and is called {@code mainName}. */
     static List<SheetPart> of(FormSchema schema, String mainName) {
         List<FormField> all = FormField.flatten(schema.fields());
-        SheetPart main = new SheetPart("", mainName, all.stream().filter(it -> it.type() != FieldType.LIST).toList());
+        SheetPart main = new SheetPart(
+                "",
+                mainName,
+                all.stream().filter(it -> it.type() != FieldType.LIST).toList());
         Stream<SheetPart> lists = all.stream()
                 .filter(it -> it.type() == FieldType.LIST)
                 .map(it -> new SheetPart(it.key(), it.label(), FormField.flatten(it.children())));

@@ -50,7 +50,8 @@ final class WorkbookAnswers {
         this.schema = schema;
         this.example = example;
         this.report = report;
-        wholeExample = sheets.stream().flatMap(it -> it.sheet().lines().stream()).anyMatch(it -> example.isTried(it.cells()));
+        wholeExample =
+                sheets.stream().flatMap(it -> it.sheet().lines().stream()).anyMatch(it -> example.isTried(it.cells()));
     }
 
     /** Returns the answers, and reports the cells that could not be read. */
@@ -58,7 +59,8 @@ final class WorkbookAnswers {
         sheets.forEach(this::readSheet);
         TaskForms.Handed form = schema.form();
         form.initial().properties().stream()
-                .filter(it -> !parameters.containsKey(it.getKey()) && it.getValue().isString())
+                .filter(it ->
+                        !parameters.containsKey(it.getKey()) && it.getValue().isString())
                 .forEach(it -> parameters.add(it.getKey(), it.getValue().stringValue()));
         ObjectNode data = FormBody.decode(form.schema(), parameters, form.initial());
         origins.forEach((path, origin) -> review(path, origin, data));
@@ -98,15 +100,20 @@ final class WorkbookAnswers {
     /** The reader keeps "Total aportes", which could be a firm. A real row, however, has something in its choice columns. */
     private static boolean isTotal(Sheet.Line line, List<FieldCell> cells) {
         return TOTAL.matcher(line.words()).lookingAt()
-                && cells.stream().noneMatch(it -> it.field().type().isChoice() && !it.cell().blank() && !it.text().equals(line.words()));
+                && cells.stream()
+                        .noneMatch(it -> it.field().type().isChoice()
+                                && !it.cell().blank()
+                                && !it.text().equals(line.words()));
     }
 
     private void add(SheetPart part, int index, String sheet, List<CellAnswer> answers) {
-        Origin withoutCell = new Origin(part, index, sheet, answers.get(0).source().line().number(), null);
+        Origin withoutCell =
+                new Origin(part, index, sheet, answers.get(0).source().line().number(), null);
         part.fields().forEach(it -> origins.put(part.path(index, it.key()), withoutCell));
         for (CellAnswer answer : answers) {
             String path = part.path(index, answer.source().field().key());
-            origins.put(path, new Origin(part, index, sheet, answer.source().line().number(), answer));
+            origins.put(
+                    path, new Origin(part, index, sheet, answer.source().line().number(), answer));
             if (!answer.values().isEmpty()) {
                 parameters.put(path, answer.values());
             }
@@ -118,7 +125,8 @@ final class WorkbookAnswers {
         if (answer == null) {
             return;
         }
-        JsonNode record = origin.part().isList() ? data.path(origin.part().list()).path(origin.index()) : data;
+        JsonNode record =
+                origin.part().isList() ? data.path(origin.part().list()).path(origin.index()) : data;
         if (record instanceof ObjectNode values && answer.source().field().isHiddenBy(values)) {
             if (answer.filled() || answer.error() != null) {
                 report.note(CellAnswer.Note.NOT_APPLICABLE, origin.sheet(), answer.source());
@@ -133,7 +141,8 @@ final class WorkbookAnswers {
     /** Returns whether the cell has an error. */
     private boolean reportError(String sheet, CellAnswer answer) {
         FieldCell cell = answer.source();
-        String error = !wholeExample && example.invented(cell.text()) ? "creation.arrival.sheet.example" : answer.error();
+        String error =
+                !wholeExample && example.invented(cell.text()) ? "creation.arrival.sheet.example" : answer.error();
         if (error != null) {
             report.fault(sheet, cell.line().number(), cell.heading(), Message.of(error, cell.text()), cell.text());
         }
@@ -146,7 +155,10 @@ final class WorkbookAnswers {
         for (FieldError error : errors) {
             FormField field = schema.form().schema().field(error.field()).orElse(null);
             // Which milestone dates are required depends on the phase.
-            boolean premature = !phaseKnown && field != null && field.hide().isPresent() && field.key().equals(error.field());
+            boolean premature = !phaseKnown
+                    && field != null
+                    && field.hide().isPresent()
+                    && field.key().equals(error.field());
             if (!premature && reportedPaths.add(error.field())) {
                 locate(error.field(), field, Message.text(error.message(texts, LocaleContextHolder.getLocale())));
             }
@@ -155,7 +167,8 @@ final class WorkbookAnswers {
 
     private void locate(String path, @Nullable FormField field, Message message) {
         SheetPart part = schema.part(path);
-        Origin origin = origins.getOrDefault(path, new Origin(part, 0, sheetOfPart.getOrDefault(part.key(), part.name()), 0, null));
+        Origin origin = origins.getOrDefault(
+                path, new Origin(part, 0, sheetOfPart.getOrDefault(part.key(), part.name()), 0, null));
         CellAnswer answer = origin.answer();
         String label = field == null ? path : field.label();
         String written = answer == null ? "" : answer.source().text();

@@ -47,7 +47,8 @@ final class WorkbookReport {
     private void listUnused(MappedSheet mapped) {
         Sheet sheet = mapped.sheet();
         IntStream.range(0, sheet.header().size())
-                .filter(it -> mapped.field(it) == null && !sheet.header().get(it).isEmpty())
+                .filter(it ->
+                        mapped.field(it) == null && !sheet.header().get(it).isEmpty())
                 .forEach(it -> unused.add(sheet.name() + ": " + sheet.header().get(it)));
         sheet.left().stream()
                 .filter(it -> SKIPPED_ROWS.contains(it.kind()))
@@ -61,7 +62,8 @@ final class WorkbookReport {
     void fault(String sheet, int row, String column, Message message, String cell) {
         String text = message.in(texts);
         faults.add(new Fault(sheet, row, column, text));
-        occurrences.add(new ProblemGroup.Occurrence(row, column.isEmpty() || column.equals(sheet) ? sheet : sheet + " · " + column, text, cell));
+        occurrences.add(new ProblemGroup.Occurrence(
+                row, column.isEmpty() || column.equals(sheet) ? sheet : sheet + " · " + column, text, cell));
     }
 
     void skip(String code, String sheet, Sheet.Line line) {
@@ -83,7 +85,8 @@ final class WorkbookReport {
 
     ReadSheets result(ObjectNode data) {
         Stream<Remark> notes = notedRows.entrySet().stream().map(it -> remark(it.getKey(), it.getValue()));
-        List<ImportWarning> warnings = Stream.concat(remarks.stream(), notes).map(it -> it.in(texts)).toList();
+        List<ImportWarning> warnings =
+                Stream.concat(remarks.stream(), notes).map(it -> it.in(texts)).toList();
         return new ReadSheets(data, faults, unused, ProblemGroup.of(occurrences.stream()), warnings);
     }
 

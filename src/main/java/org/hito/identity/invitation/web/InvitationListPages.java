@@ -41,7 +41,12 @@ class InvitationListPages {
     private final People people;
     private final Commands commands;
 
-    InvitationListPages(PeopleImporter lists, UploadForm uploadForm, PersonInvitations invitations, People people, Commands commands) {
+    InvitationListPages(
+            PeopleImporter lists,
+            UploadForm uploadForm,
+            PersonInvitations invitations,
+            People people,
+            Commands commands) {
         this.lists = lists;
         this.uploadForm = uploadForm;
         this.invitations = invitations;
@@ -57,7 +62,10 @@ class InvitationListPages {
 
     @PostMapping
     @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/invitation-lists")
-    String upload(@RequestParam(required = false) @Nullable List<MultipartFile> file, Model model, HttpServletResponse response) {
+    String upload(
+            @RequestParam(required = false) @Nullable List<MultipartFile> file,
+            Model model,
+            HttpServletResponse response) {
         return uploadForm.submit(lists, null, () -> UploadedFile.of(file), model, response, this::blank);
     }
 
@@ -68,7 +76,9 @@ class InvitationListPages {
             return new ModelAndView("redirect:" + Upload.columnsPath(id));
         }
         return new ModelAndView("identity/invitation-list", "list", lists.read(upload))
-                .addObject("summary", new MappingSummary(MappingSummary.of(upload.mapping()).sheets(), List.of()))
+                .addObject(
+                        "summary",
+                        new MappingSummary(MappingSummary.of(upload.mapping()).sheets(), List.of()))
                 .addObject("byMail", invitations.byMail());
     }
 

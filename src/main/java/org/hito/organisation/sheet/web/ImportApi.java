@@ -48,9 +48,8 @@ class ImportApi {
     @NotACommand(NotACommand.Reason.UPLOAD)
     @PostMapping(consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @Operation(
-            summary =
-                    "Reads a spreadsheet and says line by line what is wrong in it; nothing is registered yet. A file"
-                            + " that was read before and not confirmed is forgotten")
+            summary = "Reads a spreadsheet and says line by line what is wrong in it; nothing is registered yet. A file"
+                    + " that was read before and not confirmed is forgotten")
     ResponseEntity<ImportJson.Read> preview(
             @RequestParam MultipartFile file,
             @Parameter(description = "Of all lines, where no column of the file tells it")
@@ -65,7 +64,8 @@ class ImportApi {
                     @Nullable
                     List<@Nullable Column> columns,
             @ParameterObject ImportOptions options) {
-        ActorImport read = importer.read(UploadedFile.of(file), options.toAnswers().withColumns(columns), kind);
+        ActorImport read =
+                importer.read(UploadedFile.of(file), options.toAnswers().withColumns(columns), kind);
         return ResponseEntity.created(URI.create("/api/actor-imports/" + read.id()))
                 .body(json.view(read));
     }

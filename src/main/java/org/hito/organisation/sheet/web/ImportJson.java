@@ -66,8 +66,8 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
             @Nullable Integer imported,
             List<Line> problems,
             @Nullable String next,
- List<ProblemGroup> problemGroups,
- List<ImportWarning> warnings) {}
+            List<ProblemGroup> problemGroups,
+            List<ImportWarning> warnings) {}
 
     /** @param line as a spreadsheet counts, the header is 1 */
     record Line(int line, @Nullable String name, List<Error> errors, @Nullable String similar) {}
@@ -107,7 +107,9 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
                 it.columns(),
                 it.unused(),
                 it.kind(),
-                it.left().stream().flatMap(part -> SkippedPart.of(part).stream()).toList(),
+                it.left().stream()
+                        .flatMap(part -> SkippedPart.of(part).stream())
+                        .toList(),
                 it.lines(),
                 it.good(),
                 it.bad(),
@@ -132,7 +134,8 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
         Locale locale = LocaleContextHolder.getLocale();
         Map<FieldError, String> texts = new HashMap<>();
         variants.forEach((key, errors) -> {
-            String general = errors.size() > MAX_VARIANTS ? messages.getMessage(key + ".many", null, null, locale) : null;
+            String general =
+                    errors.size() > MAX_VARIANTS ? messages.getMessage(key + ".many", null, null, locale) : null;
             errors.forEach(it -> texts.put(it, general == null ? it.message(messages, locale) : general));
         });
         return ProblemGroup.of(lines.stream().flatMap(line -> line.errors().stream()

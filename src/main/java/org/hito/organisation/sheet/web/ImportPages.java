@@ -44,7 +44,9 @@ class ImportPages {
             ActorImports imports,
             FileCorrections corrections,
             Organisations organisations,
-            ImportJson json, OrganisationImporter importer, UploadForm form) {
+            ImportJson json,
+            OrganisationImporter importer,
+            UploadForm form) {
         this.imports = imports;
         this.corrections = corrections;
         this.organisations = organisations;
@@ -63,7 +65,10 @@ class ImportPages {
 
     @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/actor-imports")
     @PostMapping
-    String read(@RequestParam(required = false) @Nullable List<MultipartFile> file, Model model, HttpServletResponse response) {
+    String read(
+            @RequestParam(required = false) @Nullable List<MultipartFile> file,
+            Model model,
+            HttpServletResponse response) {
         return form.submit(importer, null, () -> UploadedFile.of(file), model, response, () -> bring(model));
     }
 

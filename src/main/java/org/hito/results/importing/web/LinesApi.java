@@ -54,9 +54,15 @@ class LinesApi {
 
     /** The parameters that only the measurement import has. */
     record Choices(
-            @Parameter(description = "The id or name of the indicator, for a series without a name or with another name") @Nullable String indicator,
-            @Parameter(description = "The name of the series to read, of several with unknown names") @Nullable String series,
-            @Parameter(description = "The heading or letter of the column that holds the values") @Nullable String valueColumn) {
+            @Parameter(
+                            description =
+                                    "The id or name of the indicator, for a series without a name or with another name")
+                    @Nullable
+                    String indicator,
+            @Parameter(description = "The name of the series to read, of several with unknown names") @Nullable
+                    String series,
+            @Parameter(description = "The heading or letter of the column that holds the values") @Nullable
+                    String valueColumn) {
 
         Answers with(ImportOptions options) {
             return options.toAnswers()
@@ -129,7 +135,12 @@ class LinesApi {
         Answers answers = choices.with(options);
         MeasurementPreview preview = importer.readText(Ids.ofInitiative(id), text, answers);
         return answers.equals(Answers.NONE)
-                ? json(preview, new MeasurementText.Numbered(text, preview.all().stream().map(SheetValue::row).toList()), locale)
+                ? json(
+                        preview,
+                        new MeasurementText.Numbered(
+                                text,
+                                preview.all().stream().map(SheetValue::row).toList()),
+                        locale)
                 : rewritten(preview, locale);
     }
 
@@ -141,9 +152,13 @@ class LinesApi {
         Sheet sheet = preview.mapping().sheet().sheet();
         return new LookedAt(
                 text.text(),
-                sheet.left().stream().filter(it -> it.kind() == LeftOut.Kind.SHEET).map(LeftOut::words).toList(),
+                sheet.left().stream()
+                        .filter(it -> it.kind() == LeftOut.Kind.SHEET)
+                        .map(LeftOut::words)
+                        .toList(),
                 IntStream.range(0, text.lines().size())
-                        .mapToObj(it -> line(text.lines().get(it), preview.values().get(it), sheet, locale))
+                        .mapToObj(it ->
+                                line(text.lines().get(it), preview.values().get(it), sheet, locale))
                         .toList(),
                 preview.warnings(messages));
     }
@@ -160,7 +175,9 @@ class LinesApi {
                 form == null ? null : form.value(),
                 form == null ? null : form.source(),
                 value.replaced(),
-                value.errors().stream().map(it -> new InvalidData.Error(it.field(), it.code(), it.message(messages, locale))).toList(),
+                value.errors().stream()
+                        .map(it -> new InvalidData.Error(it.field(), it.code(), it.message(messages, locale)))
+                        .toList(),
                 read.row(),
                 column == null ? null : Sheet.letter(column),
                 column == null ? null : sheet.header().get(column),

@@ -59,7 +59,16 @@ class LinesPages {
     private final MessageSource messages;
     private final Commands commands;
 
-    LinesPages(MeasurementImporter importer, UploadForm form, UploadStore uploads, Imports imports, Indicators indicators, TeamAccess team, InitiativeFrames frames, MessageSource messages, Commands commands) {
+    LinesPages(
+            MeasurementImporter importer,
+            UploadForm form,
+            UploadStore uploads,
+            Imports imports,
+            Indicators indicators,
+            TeamAccess team,
+            InitiativeFrames frames,
+            MessageSource messages,
+            Commands commands) {
         this.importer = importer;
         this.form = form;
         this.uploads = uploads;
@@ -76,7 +85,11 @@ class LinesPages {
 
     @GetMapping
     @TodayOnly
-    String show(@PathVariable String id, @RequestParam(required = false) @Nullable String upload, Locale locale, Model model) {
+    String show(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String upload,
+            Locale locale,
+            Model model) {
         UUID initiative = Ids.ofInitiative(id);
         if (upload == null) {
             return uploadPage(initiative, "", model);
@@ -95,7 +108,9 @@ class LinesPages {
         model.addAttribute("ready", ready.size());
         model.addAttribute("rows", PreviewRow.sample(ready, locale));
         model.addAttribute("problems", preview.problems(messages, locale));
-        model.addAttribute("warnings", preview.remarks().stream().map(it -> it.in(messages)).toList());
+        model.addAttribute(
+                "warnings",
+                preview.remarks().stream().map(it -> it.in(messages)).toList());
         model.addAttribute("summary", MappingSummary.of(preview.mapping()));
         return "results/preview";
     }
@@ -103,34 +118,56 @@ class LinesPages {
     @PostMapping("/file")
     @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/initiatives/{id}/measurements/file")
     String upload(
-            @PathVariable String id, @RequestParam(required = false) @Nullable List<MultipartFile> file, HttpServletResponse response, Model model) {
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable List<MultipartFile> file,
+            HttpServletResponse response,
+            Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        return form.submit(importer, initiative, () -> UploadedFile.of(file), model, response, () -> uploadPage(initiative, "", model));
+        return form.submit(
+                importer,
+                initiative,
+                () -> UploadedFile.of(file),
+                model,
+                response,
+                () -> uploadPage(initiative, "", model));
     }
 
     @PostMapping("/look")
     @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/initiatives/{id}/measurements/preview")
-    String paste(@PathVariable String id, @RequestParam(defaultValue = "") String text, HttpServletResponse response, Model model) {
+    String paste(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "") String text,
+            HttpServletResponse response,
+            Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        return form.submit(importer, initiative, () -> List.of(UploadedFile.pasted(text)), model, response, () -> uploadPage(initiative, text, model));
+        return form.submit(
+                importer,
+                initiative,
+                () -> List.of(UploadedFile.pasted(text)),
+                model,
+                response,
+                () -> uploadPage(initiative, text, model));
     }
 
     @PostMapping
     String recordAll(@PathVariable String id, @ModelAttribute Confirmation sent, RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
-        return confirm(initiative, sent, flash, text ->
-                commands.run(RecordLines.class, Target.of(initiative), new RecordLines.SentLines(text, null)).recorded());
+        return confirm(initiative, sent, flash, text -> commands.run(
+                        RecordLines.class, Target.of(initiative), new RecordLines.SentLines(text, null))
+                .recorded());
     }
 
     @PostMapping("/right")
     String recordValid(@PathVariable String id, @ModelAttribute Confirmation sent, RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
-        return confirm(initiative, sent, flash, text ->
-                commands.run(RecordValidLines.class, Target.of(initiative), new RecordValidLines.SentText(text, null)).recorded());
+        return confirm(initiative, sent, flash, text -> commands.run(
+                        RecordValidLines.class, Target.of(initiative), new RecordValidLines.SentText(text, null))
+                .recorded());
     }
 
     /** Invalid values become a new upload, so that the user can go on to correct them. */
-    private String confirm(UUID initiative, Confirmation sent, RedirectAttributes flash, ToIntFunction<String> command) {
+    private String confirm(
+            UUID initiative, Confirmation sent, RedirectAttributes flash, ToIntFunction<String> command) {
         team.mustRecord(initiative);
         UUID upload = uploadId(sent.upload());
         MeasurementPreview preview = importer.open(initiative, upload);
@@ -142,7 +179,8 @@ class LinesPages {
         }
         Object[] count = {command.applyAsInt(text)};
         uploads.delete(upload);
-        flash.addFlashAttribute("notice", messages.getMessage("measurement.import.recorded", count, LocaleContextHolder.getLocale()));
+        flash.addFlashAttribute(
+                "notice", messages.getMessage("measurement.import.recorded", count, LocaleContextHolder.getLocale()));
         List<SheetValue> invalid = preview.invalid();
         if (invalid.isEmpty()) {
             return "redirect:/initiatives/" + initiative + "/results";
@@ -157,7 +195,10 @@ class LinesPages {
 
     /** Changes if the answers are changed in another window, or if stored data give a value another outcome. */
     private static String digest(MeasurementPreview preview, String text) {
-        return Sha256.hex(text + preview.values().stream().map(it -> it.outcome() + " " + it.replaced()).toList());
+        return Sha256.hex(text
+                + preview.values().stream()
+                        .map(it -> it.outcome() + " " + it.replaced())
+                        .toList());
     }
 
     private static UUID uploadId(@Nullable String upload) {

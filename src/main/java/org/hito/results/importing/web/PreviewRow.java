@@ -21,7 +21,11 @@ record PreviewRow(CheckedValue checked, String address, String day, String value
 
     /** Outliers come first, so that a long file cannot hide them. */
     static List<PreviewRow> sample(List<CheckedValue> ready, Locale locale) {
-        return ready.stream().sorted(Comparator.comparing(it -> !it.outlier())).limit(MAX_ROWS).map(it -> of(it, locale)).toList();
+        return ready.stream()
+                .sorted(Comparator.comparing(it -> !it.outlier()))
+                .limit(MAX_ROWS)
+                .map(it -> of(it, locale))
+                .toList();
     }
 
     private static PreviewRow of(CheckedValue checked, Locale locale) {
@@ -29,7 +33,8 @@ record PreviewRow(CheckedValue checked, String address, String day, String value
         BigDecimal replaced = checked.replaced();
         return new PreviewRow(
                 checked,
-                Sheet.letter(Objects.requireNonNull(checked.read().cell().column())) + checked.read().row(),
+                Sheet.letter(Objects.requireNonNull(checked.read().cell().column()))
+                        + checked.read().row(),
                 ValueText.date(form.day(), locale),
                 ValueText.number(form.value(), locale),
                 replaced == null ? null : ValueText.number(replaced, locale));

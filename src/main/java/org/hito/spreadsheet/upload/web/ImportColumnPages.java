@@ -52,12 +52,17 @@ class ImportColumnPages {
         UUID uploadId = Ids.of(id);
         Importer importer = importerOf(uploadId);
         Answers sheets = new Answers(query).aboutSheets();
-        return show(importer, imports.open(importer, uploadId, sheets.values().isEmpty() ? null : sheets), false, model);
+        return show(
+                importer, imports.open(importer, uploadId, sheets.values().isEmpty() ? null : sheets), false, model);
     }
 
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     @PostMapping("/columns/{id}")
-    String answer(@PathVariable String id, @RequestParam Map<String, String> form, Model model, HttpServletResponse response) {
+    String answer(
+            @PathVariable String id,
+            @RequestParam Map<String, String> form,
+            Model model,
+            HttpServletResponse response) {
         UUID uploadId = Ids.of(id);
         Importer importer = importerOf(uploadId);
         Upload upload = imports.open(importer, uploadId, new Answers(form).only(key -> !key.startsWith("_")));
@@ -90,7 +95,11 @@ class ImportColumnPages {
         model.addAttribute("upload", upload);
         model.addAttribute("importer", importer.name());
         model.addAttribute("uploadPath", importer.uploadPath(upload.scope()));
-        model.addAttribute("sheets", mapping.sheets().stream().map(it -> new SheetView(it, mapping.questions(it), ColumnGroup.of(it))).toList());
+        model.addAttribute(
+                "sheets",
+                mapping.sheets().stream()
+                        .map(it -> new SheetView(it, mapping.questions(it), ColumnGroup.of(it)))
+                        .toList());
         model.addAttribute("problems", mapping.problems());
         model.addAttribute("unanswered", submitted ? mapping.openQuestions() : List.of());
         return "import/columns";
