@@ -1,9 +1,16 @@
 package org.hito.results.importing;
 
 import java.time.LocalDate;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.hito.form.typed.DateRange;
+import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.value.Reading;
 
 /** Detects periods that run past the year they inherit, such as Nov, Dec and Jan after a single 2024. */
 final class InheritedYears {
@@ -21,8 +28,30 @@ final class InheritedYears {
 
     private final Map<List<String>, Run> runs = new HashMap<>();
 
-    /** Call this for each cell, in the order of the file. */
-    boolean isDoubtful(ValueCell cell, LocalDate day) {
+    private final Map<Integer, BitSet> doubtfulColumnsByRow = new HashMap<>();
+
+    /** @param places with the gaps, which show that IV and I of a descending series are in the same year */
+    InheritedYears(Stream<ValueCell> places, Function<Cell, Reading<DateRange>> periods) {
+        places.forEachOrdered(place -> {
+            DateRange range = periods.apply(place.period()).value();
+            if (range != null && wraps(place, range.last())) {
+                doubtfulColumnsByRow
+                        .computeIfAbsent(place.row(), it -> new BitSet())
+                        .set(column(place));
+            }
+        });
+    }
+
+    boolean isDoubtful(ValueCell cell) {
+        BitSet columns = doubtfulColumnsByRow.get(cell.row());
+        return columns != null && columns.get(column(cell));
+    }
+
+    private static int column(ValueCell cell) {
+        return Objects.requireNonNullElse(cell.column(), 0);
+    }
+
+    private boolean wraps(ValueCell cell, LocalDate day) {
         List<String> series = List.of(cell.series(), cell.group(), cell.firm(), cell.taxId());
         Run before = runs.get(series);
         Run run = before != null && cell.period().copy() && before.last().getYear() == day.getYear()

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.form.typed.DateRange;
 import org.hito.form.typed.TypedQuantity;
@@ -32,7 +33,8 @@ public final class MeasurementTable {
 
     MeasurementTable(MappedSheet mapped, MeasurementHeadings headings, IndicatorNames indicators) {
         this.mapped = mapped;
-        List<ValueCell> cells = new ValueCells(mapped, headings, findings).read();
+        ValueCells table = new ValueCells(mapped, headings, findings);
+        List<ValueCell> cells = table.read();
         List<Integer> dateColumns = Stream.of(DAY, PERIOD_VALUES)
                 .flatMap(it -> mapped.columns(it.name()).stream())
                 .toList();
@@ -42,17 +44,14 @@ public final class MeasurementTable {
         questions.addAll(mapped.dateQuestions(dateColumns, dates));
         SplitNumbers.rows(mapped).forEach(it -> findings.add(Findings.Kind.SPLIT_NUMBER, it));
         Map<Cell, Reading<DateRange>> days = new HashMap<>();
-        InheritedYears years = new InheritedYears();
+        Function<Cell, Reading<DateRange>> periods = it -> days.computeIfAbsent(it, dates::read);
+        boolean inherits = cells.stream().anyMatch(it -> it.period().copy());
+        InheritedYears years = new InheritedYears(inherits ? table.places() : Stream.empty(), periods);
         for (ValueCell cell : cells) {
             if (series.skips(cell)) {
                 findings.add(Findings.Kind.SERIES_SKIPPED, cell.row());
             } else {
-                Reading<DateRange> day = days.computeIfAbsent(cell.period(), dates::read);
-                DateRange range = day.value();
-                add(
-                        cell,
-                        series.indicator(cell),
-                        range != null && years.isDoubtful(cell, range.last()) ? dates.read(Cell.EMPTY) : day);
+                add(cell, series.indicator(cell), periods.apply(years.isDoubtful(cell) ? Cell.EMPTY : cell.period()));
             }
         }
     }

@@ -70,9 +70,7 @@ final class ValueCells {
     }
 
     List<ValueCell> read() {
-        List<Source> sources = isValueColumnOpen(mapped)
-                ? List.of(new Source(null, "", "", null, ""))
-                : valueColumns(mapped).stream().map(this::source).toList();
+        List<Source> sources = sources();
         // In a plain list, a blank value is an omission. In a series, it is a gap.
         boolean list = mapped.has(VALUE.name()) && mapped.has(INDICATOR.name());
         // Under a heading for places, Meta is a department and not a target.
@@ -105,6 +103,19 @@ final class ValueCells {
             }
         }
         return cells;
+    }
+
+    /** Every place for a value, including the gaps, in the order of the file. The amounts are left empty. */
+    Stream<ValueCell> places() {
+        List<Source> sources = sources();
+        return IntStream.range(0, mapped.sheet().lines().size()).boxed().flatMap(index -> sources.stream()
+                .map(it -> cell(index, it, Cell.EMPTY)));
+    }
+
+    private List<Source> sources() {
+        return isValueColumnOpen(mapped)
+                ? List.of(new Source(null, "", "", null, ""))
+                : valueColumns(mapped).stream().map(this::source).toList();
     }
 
     /** The first cell of a merged range is marked as a copy too, because its value belongs to no single period. */

@@ -244,6 +244,13 @@ class MeasurementTableTest {
     }
 
     @Test
+    void gaps_show_whether_a_series_passes_the_end_of_its_year() {
+        assertThat(values(text("Indicador;2024;;;\n;IV;III;II;I\nVentas;40;..;..;10")))
+                .containsExactly("Ven 2024-12-31 40", "Ven 2024-03-31 10");
+        assertThat(values(text("Indicador;2024;\n;Dic;Ene\nVentas;..;10"))).containsExactly("Ven ? 10");
+    }
+
+    @Test
     void asks_once_for_each_unknown_name() {
         Mapping mapping = text("Concepto;2024;2025\nVentas externas;7;8\nImportaciones;1;2");
 
