@@ -40,6 +40,11 @@ public final class TypedDay {
 
     private TypedDay() {}
 
+    /** Whether the text is read as a spreadsheet's count of days since 1900. */
+    public static boolean isSerial(String text) {
+        return SERIAL.matcher(text).matches();
+    }
+
     /**
      * @param order applies to dates such as {@code 03/04/2026}
      * @param kind applies to periods such as {@code 2025-2}
@@ -57,7 +62,7 @@ public final class TypedDay {
     }
 
     private static Optional<LocalDate> day(String text, DateOrder order) {
-        if (SERIAL.matcher(text).matches()) {
+        if (isSerial(text)) {
             return Optional.of(SERIAL_ZERO.plusDays(Long.parseLong(text)));
         }
         return match(order == DateOrder.DMY ? DAY_FIRST : MONTH_FIRST, text)

@@ -99,7 +99,8 @@ record CellFormat(Kind kind, int digits, boolean scaled) {
         BigDecimal rounded = stored.round(EXCEL_PRECISION);
         BigDecimal number = rounded.scale() > 2 ? rounded : stored;
         return switch (kind) {
-            case NUMBER -> padded(Cell.of(number));
+            case NUMBER ->
+                new Cell(padded(Cell.of(number).text()), from1904 ? Cell.Type.NUMBER_1904 : Cell.Type.NUMBER, false);
             case PERCENT -> Cell.ofPercent(number.movePointRight(2));
             case PERCENT_SIGN -> Cell.ofPercent(number);
             case DATE, MONTH, YEAR, TIME -> moment(number.doubleValue(), from1904);
@@ -130,10 +131,9 @@ record CellFormat(Kind kind, int digits, boolean scaled) {
         return cell(DateUtil.getLocalDateTime(days, from1904).toLocalDate());
     }
 
-    private Cell padded(Cell number) {
-        String text = number.text();
+    private String padded(String text) {
         return text.length() < digits && text.chars().allMatch(Character::isDigit)
-                ? new Cell("0".repeat(digits - text.length()) + text, Cell.Type.NUMBER, false)
-                : number;
+                ? "0".repeat(digits - text.length()) + text
+                : text;
     }
 }

@@ -19,6 +19,8 @@ public record Cell(String text, Type type, boolean copy) {
         TEXT,
         /** {@code -1234.567}, with leading zeros if the format shows them. */
         NUMBER,
+        /** A number in a workbook that counts days from 1904. That matters if it is a date that has lost its format. */
+        NUMBER_1904,
         /** {@code 12.5%} */
         PERCENT,
         /** {@code 2026-09-30} */
@@ -50,7 +52,9 @@ public record Cell(String text, Type type, boolean copy) {
 
     /** The unrounded number, if the workbook stores one. For a cell shown as 12.5 % it is 12.5. */
     public @Nullable BigDecimal number() {
-        return type == Type.NUMBER || percent() ? new BigDecimal(text.replace("%", "")) : null;
+        return type == Type.NUMBER || type == Type.NUMBER_1904 || percent()
+                ? new BigDecimal(text.replace("%", ""))
+                : null;
     }
 
     /** The date, if the workbook stores one. For a month it is the last day. */

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads the dates and periods of a column with one order of day and month, and one meaning of {@code 2025-2}. */
 public final class DateColumn {
 
+    private static final LocalDate START_OF_1904 = LocalDate.of(1904, 1, 1);
+
     private final Convention<DateOrder> order;
     private final Convention<PeriodKind> periodKind;
 
@@ -103,7 +105,9 @@ public final class DateColumn {
     }
 
     public Reading<DateRange> read(Cell cell) {
-        LocalDate stored = cell.date();
+        LocalDate stored = cell.type() == Cell.Type.NUMBER_1904 && TypedDay.isSerial(cell.text())
+                ? START_OF_1904.plusDays(Long.parseLong(cell.text()))
+                : cell.date();
         if (stored != null) {
             LocalDate first = cell.type() == Cell.Type.MONTH ? stored.withDayOfMonth(1) : stored;
             return Reading.of(new DateRange(first, stored), false);

@@ -3,6 +3,9 @@ package org.hito.spreadsheet.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
+import java.util.List;
+import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.value.DateColumn;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,5 +42,18 @@ class CellFormatTest {
     void only_trailing_commas_scale() {
         assertThat(CellFormat.of("#,##0,").scaled()).isTrue();
         assertThat(CellFormat.of("#,##0.00").scaled()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"46295,false", "44833,true", "202609,true"})
+    void a_date_without_its_format_follows_the_date_system(BigDecimal stored, boolean from1904) {
+        Cell cell = CellFormat.GENERAL.cell(stored, from1904);
+
+        assertThat(DateColumn.of("", List.of(cell), null, null)
+                        .read(cell)
+                        .value()
+                        .last())
+                .isEqualTo("2026-09-30");
+        assertThat(cell.number()).isEqualByComparingTo(stored);
     }
 }
