@@ -13,7 +13,8 @@ class InvitationRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(
-                RecordType.of("invitation-list", "invitation")
+                RecordType.of("invitation-list", "spreadsheet_upload")
+                        .parts("invitation")
                         .events("identity.invitation-withdrawn", "identity.person-invited")
                         .address("/invitation-lists/{id}")
                         .with(
