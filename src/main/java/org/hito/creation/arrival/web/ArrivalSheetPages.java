@@ -83,8 +83,7 @@ class ArrivalSheetPages {
         ReadSheets read = importer.read(mapping);
         model.addAttribute("upload", upload);
         model.addAttribute("read", read);
-        model.addAttribute(
-                "summary", new MappingSummary(MappingSummary.of(mapping).sheets(), List.of()));
+        model.addAttribute("summary", MappingSummary.of(mapping));
         model.addAttribute("answers", read.faults().isEmpty() ? importer.values(mapping, read.data()) : List.of());
         return "creation/arrival-preview";
     }

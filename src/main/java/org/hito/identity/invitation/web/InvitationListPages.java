@@ -76,9 +76,7 @@ class InvitationListPages {
             return new ModelAndView("redirect:" + Upload.columnsPath(id));
         }
         return new ModelAndView("identity/invitation-list", "list", lists.read(upload))
-                .addObject(
-                        "summary",
-                        new MappingSummary(MappingSummary.of(upload.mapping()).sheets(), List.of()))
+                .addObject("summary", MappingSummary.of(upload.mapping()))
                 .addObject("byMail", invitations.byMail());
     }
 

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.command.NotACommand;
 import org.hito.command.Target;
@@ -108,10 +109,13 @@ class LinesPages {
         model.addAttribute("ready", ready.size());
         model.addAttribute("rows", PreviewRow.sample(ready, locale));
         model.addAttribute("problems", preview.problems(messages, locale));
+        MappingSummary summary = MappingSummary.of(preview.mapping());
+        model.addAttribute("summary", summary);
         model.addAttribute(
                 "warnings",
-                preview.remarks().stream().map(it -> it.in(messages)).toList());
-        model.addAttribute("summary", MappingSummary.of(preview.mapping()));
+                Stream.concat(preview.remarks().stream(), summary.remarks().stream())
+                        .map(it -> it.in(messages))
+                        .toList());
         return "results/preview";
     }
 
