@@ -19,9 +19,14 @@ class ImportInBrowserIT {
 
     private static final String CONTINUE = "main button.btn-primary";
 
-    @LocalServerPort int port;
-    @Autowired JdbcTemplate jdbc;
-    @Autowired As as;
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    As as;
 
     @Test
     void correctsAColumnAndConfirmsWithoutScript() {
@@ -35,7 +40,9 @@ class ImportInBrowserIT {
             assertThat(director.text()).contains("Quién (A) → Nombre", "Columnas que no se usan: Color (C)");
 
             director.press(CONTINUE);
-            assertThat(jdbc.queryForList("SELECT municipality FROM organisation WHERE name = 'Hilaturas Quimbaya Zafiro'", String.class))
+            assertThat(jdbc.queryForList(
+                            "SELECT municipality FROM organisation WHERE name = 'Hilaturas Quimbaya Zafiro'",
+                            String.class))
                     .containsExactly("Bello");
         }
     }
@@ -47,13 +54,19 @@ class ImportInBrowserIT {
                 SELECT r.initiative, r.name FROM results_indicator r JOIN initiative i ON i.id = r.initiative
                 WHERE i.demo AND i.name = 'Energía Eléctrica' ORDER BY r.name LIMIT 1
                 """);
-        String months = IntStream.range(0, 110).mapToObj(it -> YearMonth.of(2010, 1).plusMonths(it).toString()).collect(Collectors.joining(";"));
+        String months = IntStream.range(0, 110)
+                .mapToObj(it -> YearMonth.of(2010, 1).plusMonths(it).toString())
+                .collect(Collectors.joining(";"));
         try (Visitor director = Visitor.withSession(port, Screen.PHONE, as.session("director"))) {
-            upload(director, "/initiatives/" + indicator.get("initiative") + "/results/lines",
+            upload(
+                    director,
+                    "/initiatives/" + indicator.get("initiative") + "/results/lines",
                     "Indicator;" + months + "\n" + indicator.get("name") + ";6.164".repeat(110));
             assertThat(director.page.locator(".import-question").count()).isOne();
-            assertThat(director.page.locator(".import-question :checked").count()).isZero();
-            assertThat(director.page.locator(".import-columns select:visible").count()).isOne();
+            assertThat(director.page.locator(".import-question :checked").count())
+                    .isZero();
+            assertThat(director.page.locator(".import-columns select:visible").count())
+                    .isOne();
 
             director.press(CONTINUE).mustBeSound();
             assertThat(director.page.locator(".summary").innerText()).contains("What does “6.164” mean");
