@@ -41,6 +41,8 @@
     <jollyday.version>2.19.0</jollyday.version>
     <picocli.version>4.7.7</picocli.version>
     <bucket4j.version>8.21.0</bucket4j.version>
+    <cloudevents.version>5.1.0</cloudevents.version>
+    <standardwebhooks.version>1.3.0</standardwebhooks.version>
     <ical4j.version>4.4.0</ical4j.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -174,6 +176,16 @@
       <groupId>io.github.wimdeblauwe</groupId>
       <artifactId>htmx-spring-boot-thymeleaf</artifactId>
       <version>${htmx-spring-boot.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.cloudevents</groupId>
+      <artifactId>cloudevents-json-jackson</artifactId>
+      <version>${cloudevents.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.standardwebhooks</groupId>
+      <artifactId>standardwebhooks</artifactId>
+      <version>${standardwebhooks.version}</version>
     </dependency>
     <dependency>
       <groupId>org.springdoc</groupId>

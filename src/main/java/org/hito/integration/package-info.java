@@ -1,0 +1,20 @@
+/** Connects Hito to other systems. It reads the declarations of record types, so it depends on no domain module. */
+@ApplicationModule(
+        allowedDependencies = {
+            "audit",
+            "audit :: *",
+            "command",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "platform",
+            "workflow",
+            "workflow :: *"
+        })
+@Tables(owned = {"integration_*"})
+@NullMarked
+package org.hito.integration;
+
+import org.hito.platform.Tables;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;
