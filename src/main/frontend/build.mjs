@@ -1,11 +1,14 @@
-// Run by Maven as `node build.mjs <output folder>`, and with `--lint` instead by `mvn verify`. Only checks the version here: an old Node could not even read the rest.
+// Run by Maven as `node build.mjs <output folder>`, and with `--clients` or `--lint` instead by `mvn verify`. Only checks the version here: an old Node could not even read the rest.
 const major = Number(process.versions.node.split(".")[0]);
 if (major < 20) {
   console.error("Hito needs Node.js 20 or newer to build its pages; this is " + process.version + ".");
   process.exit(1);
 }
 import("./bundle.mjs")
-  .then((bundle) => (process.argv[2] === "--lint" ? bundle.lint() : bundle.build(process.argv[2])))
+  .then((bundle) => {
+    const tasks = { "--clients": bundle.installClients, "--lint": bundle.lint };
+    return (tasks[process.argv[2]] || bundle.build)(process.argv[2]);
+  })
   .catch((failure) => {
     console.error(failure.sentence || failure.stack || String(failure));
     process.exit(1);

@@ -7,6 +7,7 @@ import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const root = resolve(here, "../../..");
+const clients = join(root, "src/test/clients");
 
 /** What can name a CSS class: everything that ends up as HTML. */
 const speakers = [
@@ -69,10 +70,17 @@ export function lint() {
     throw refusal("ESLint needs Node.js 20.19, 22.13 or 24 or newer to check the scripts; this is " + process.version + ".");
   }
   install(join(here, "lint"), "the linter of the scripts");
-  const eslint = ["lint/node_modules/eslint/bin/eslint.js", "--config", "lint/eslint.config.mjs", "--max-warnings", "0", "."];
-  if (spawnSync(process.execPath, eslint, { cwd: here, stdio: "inherit" }).status !== 0) {
-    throw refusal("ESLint has something to say about the scripts in src/main/frontend.");
+  const eslint = [join(here, "lint/node_modules/eslint/bin/eslint.js"), "--config", join(here, "lint/eslint.config.mjs")];
+  for (const cwd of [here, clients]) {
+    if (spawnSync(process.execPath, [...eslint, "--max-warnings", "0", "."], { cwd, stdio: "inherit" }).status !== 0) {
+      throw refusal("ESLint found problems in " + relative(root, cwd) + ".");
+    }
   }
+}
+
+/** Installs the third-party API clients that integration tests run. */
+export function installClients() {
+  install(clients, "the API clients of the integration tests");
 }
 
 function refusal(sentence) {
