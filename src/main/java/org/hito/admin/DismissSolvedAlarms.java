@@ -12,7 +12,7 @@ import org.springframework.http.HttpStatus;
 /** Hides the alarms solved so far from the current user's start page. Only the audit log stores this, so that nobody can hide an alarm by editing a table. */
 @CommandRoute(
         name = "dismiss-solved-alarms",
-        summary = "Hide the solved alarms from your start page",
+        summary = "Hide resolved alarms from your start page",
         page = "/audit/alarms/put-away",
         operation = "solvedAlarm_putAway",
         status = HttpStatus.NO_CONTENT)

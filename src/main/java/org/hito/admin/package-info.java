@@ -18,9 +18,12 @@
             "workflow :: *"
         })
 @Tables(owned = {"upkeep_*"})
+@ApiTag(ApiSubject.ADMINISTRATION)
 @NullMarked
 package org.hito.admin;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

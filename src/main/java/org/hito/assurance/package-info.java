@@ -29,9 +29,12 @@
             "workflow :: *"
         })
 @Tables(owned = {"finding*", "portfolio_clue*"})
+@ApiTag(ApiSubject.AUDIT)
 @NullMarked
 package org.hito.assurance;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

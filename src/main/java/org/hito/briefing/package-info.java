@@ -15,8 +15,11 @@
             "project :: *",
             "results :: *"
         })
+@ApiTag(ApiSubject.SESSIONS)
 @NullMarked
 package org.hito.briefing;
 
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -19,9 +19,12 @@
             "workflow :: *"
         })
 @Tables(owned = {"council_*", "roll_today", "rounds_today"})
+@ApiTag(ApiSubject.VOTES)
 @NullMarked
 package org.hito.council;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

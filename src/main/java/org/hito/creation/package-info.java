@@ -24,9 +24,12 @@
             "workflow :: *"
         })
 @Tables(owned = {"creation_*"})
+@ApiTag(ApiSubject.INITIATIVES)
 @NullMarked
 package org.hito.creation;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

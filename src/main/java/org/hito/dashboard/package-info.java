@@ -30,8 +30,11 @@
             "workflow",
             "workflow :: *"
         })
+@ApiTag(ApiSubject.PORTFOLIO)
 @NullMarked
 package org.hito.dashboard;
 
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

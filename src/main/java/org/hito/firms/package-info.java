@@ -23,9 +23,12 @@
             "workflow :: *"
         })
 @Tables(owned = {"business_*", "cluster_service", "encounter*", "service_*"})
+@ApiTag(ApiSubject.FIRMS)
 @NullMarked
 package org.hito.firms;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -16,9 +16,12 @@
             "sign_in_*",
             "spring_session*"
         })
+@ApiTag(ApiSubject.ACCOUNTS)
 @NullMarked
 package org.hito.identity;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -12,9 +12,12 @@
             "workflow :: *"
         })
 @Tables(owned = {"integration_*"})
+@ApiTag(ApiSubject.EVENTS)
 @NullMarked
 package org.hito.integration;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

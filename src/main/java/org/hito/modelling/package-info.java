@@ -21,9 +21,12 @@
 @Tables(
         owned = {"modelling_*"},
         published = "modelling_file")
+@ApiTag(ApiSubject.MODELS)
 @NullMarked
 package org.hito.modelling;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

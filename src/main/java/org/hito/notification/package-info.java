@@ -21,9 +21,12 @@
             "workflow :: *"
         })
 @Tables(owned = {"notification_*"})
+@ApiTag(ApiSubject.NOTIFICATIONS)
 @NullMarked
 package org.hito.notification;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

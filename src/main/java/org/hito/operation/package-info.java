@@ -27,9 +27,12 @@
             "workflow :: *"
         })
 @Tables(owned = {"operation_*"})
+@ApiTag(ApiSubject.OPERATION)
 @NullMarked
 package org.hito.operation;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -22,9 +22,12 @@
 @Tables(
         owned = {"actor*", "contribution*", "enrolment", "organisation*", "resource_plan"},
         published = {"actor_standing", "contribution_now"})
+@ApiTag(ApiSubject.ORGANISATIONS)
 @NullMarked
 package org.hito.organisation;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

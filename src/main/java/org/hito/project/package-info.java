@@ -24,9 +24,12 @@
             "workflow :: *"
         })
 @Tables(owned = {"project*"})
+@ApiTag(ApiSubject.PROJECTS)
 @NullMarked
 package org.hito.project;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

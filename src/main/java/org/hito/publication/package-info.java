@@ -26,9 +26,12 @@
             "workflow :: *"
         })
 @Tables(owned = {"publication_*"})
+@ApiTag(ApiSubject.PUBLICATION)
 @NullMarked
 package org.hito.publication;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

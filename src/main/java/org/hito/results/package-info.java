@@ -24,9 +24,12 @@
             "workflow :: *"
         })
 @Tables(owned = {"results_*"})
+@ApiTag(ApiSubject.RESULTS)
 @NullMarked
 package org.hito.results;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

@@ -18,9 +18,12 @@
             "platform"
         })
 @Tables(owned = {"act_*", "engine_*", "inbox_*"})
+@ApiTag(ApiSubject.TASKS)
 @NullMarked
 package org.hito.workflow;
 
 import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;

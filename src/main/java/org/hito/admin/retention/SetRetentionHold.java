@@ -16,7 +16,7 @@ import org.springframework.http.HttpStatus;
 /** Stops erasure for a case. */
 @CommandRoute(
         name = "set-retention-hold",
-        summary = "Stop the erasure of one person or contact, or of everything",
+        summary = "Place a retention hold on one person, one contact or all data",
         page = "/retention/holds",
         operation = "keeping_hold",
         status = HttpStatus.CREATED,

@@ -1,5 +1,6 @@
 package org.hito.admin.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.Locale;
 import org.hito.admin.Incidents;
@@ -19,6 +20,7 @@ class IncidentApi {
     }
 
     @GetMapping
+    @Operation(summary = "List failed process steps")
     List<Incidents.Incident> all(Locale language) {
         return incidents.all(language);
     }

@@ -44,8 +44,8 @@ class SolvedAlarmApi {
 
     @GetMapping
     @Operation(
-            summary =
-                    "Alarms about histories, the last first. Those that are solved, unless state asks for those that stand or for all of them")
+            summary = "List audit integrity alarms, newest first",
+            description = "Returns resolved alarms by default. Use `state=STANDING` for open ones or `state=ALL` for both.")
     List<AlarmJson> all(@RequestParam(defaultValue = "SOLVED") Asked state) {
         return Stream.concat(
                         state == Asked.SOLVED ? Stream.of() : alarms.standing().stream(),

@@ -19,7 +19,7 @@ import org.springframework.http.HttpStatus;
 /** Gives a body another rule from a date on. Open rounds keep the rule with which they opened. */
 @CommandRoute(
         name = "change-rule",
-        summary = "Give a body another rule from a date on",
+        summary = "Schedule a new voting rule for a body",
         page = "/bodies/{id}/rule",
         api = "POST /api/bodies/{id}/rules",
         operation = "rule_addRule",

@@ -19,7 +19,7 @@ import org.springframework.format.annotation.DateTimeFormat;
  */
 @CommandRoute(
         name = "give-seat",
-        summary = "Give a seat to a person",
+        summary = "Assign a seat to a person",
         page = "/bodies/{id}/seats/{seat}/holder",
         api = "PUT /api/bodies/{id}/seats/{seat}/holder",
         operation = "body_give",

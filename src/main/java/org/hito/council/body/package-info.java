@@ -1,7 +1,10 @@
 /** Bodies, who sits in them since when, and which rule holds: seats are dated and never deleted. */
 @NamedInterface("body")
+@ApiTag(ApiSubject.COUNCILS)
 @NullMarked
 package org.hito.council.body;
 
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.NamedInterface;

@@ -30,7 +30,7 @@ import org.springframework.dao.DuplicateKeyException;
 @Order(3)
 @CommandRoute(
         name = "ask-body-about-condition",
-        summary = "Ask the body to waive a condition or, with until, to extend it",
+        summary = "Ask the body to waive or extend a condition",
         page = "/conditions/{id}/ask",
         operation = "condition_ask",
         optionalBody = true,

@@ -16,7 +16,7 @@ import org.springframework.core.annotation.Order;
 @Order(1)
 @CommandRoute(
         name = "extend-condition",
-        summary = "Give more time for a condition; until is the new date",
+        summary = "Extend the due date of a condition",
         page = "/conditions/{id}/extend",
         operation = "condition_extend",
         optionalBody = true,

@@ -45,7 +45,7 @@ import tools.jackson.databind.node.ObjectNode;
 @Order(4)
 @CommandRoute(
         name = "word-point",
-        summary = "Edit a point of a draft; over is the id of the wording that you read",
+        summary = "Edit a point of draft minutes; `over` is the id of the version that you read",
         page = "/minutes/{id}/points/{number:int}",
         operation = "draft_word",
         query = "over",

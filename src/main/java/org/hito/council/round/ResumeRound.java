@@ -9,7 +9,7 @@ import org.hito.platform.StateMoved;
 /** The chair takes up an adjourned item before its date, which opens a new round. */
 @CommandRoute(
         name = "resume-round",
-        summary = "Take up an adjourned item in a new round",
+        summary = "Resume an adjourned item in a new round",
         page = "/rounds/{id}/resume",
         operation = "round_resume",
         may = "resume",

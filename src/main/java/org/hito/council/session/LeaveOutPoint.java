@@ -27,7 +27,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Order(2)
 @CommandRoute(
         name = "leave-out",
-        summary = "Leave a point for a written vote or another session",
+        summary = "Defer a point to a written vote or another session",
         page = "/sessions/{id}/items/{number:int}/leave-out",
         api = "POST /api/sessions/{id}/items/{number}/leave-out",
         operation = "session_leaveOut",

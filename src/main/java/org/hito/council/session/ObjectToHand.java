@@ -18,7 +18,7 @@ import org.springframework.core.annotation.Order;
 @Order(5)
 @CommandRoute(
         name = "object-to-hand",
-        summary = "Object to how your hand was recorded",
+        summary = "Object to how your vote by show of hands was recorded",
         page = "/sessions/{id}/items/{number:int}/objections",
         api = "POST /api/sessions/{id}/items/{number}/objections",
         operation = "session_object",

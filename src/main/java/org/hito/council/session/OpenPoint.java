@@ -22,7 +22,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Order(1)
 @CommandRoute(
         name = "open-point",
-        summary = "Take up an agenda point",
+        summary = "Open an agenda point",
         page = "/sessions/{id}/items/{number:int}/open",
         api = "POST /api/sessions/{id}/items/{number}/open",
         operation = "session_open",

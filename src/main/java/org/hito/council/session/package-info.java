@@ -4,8 +4,11 @@
  * stay with their round and are never copied. This package owns the model {@code council-session}.
  */
 @NamedInterface("session")
+@ApiTag(ApiSubject.SESSIONS)
 @NullMarked
 package org.hito.council.session;
 
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.NamedInterface;

@@ -16,7 +16,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @Order(2)
 @CommandRoute(
         name = "end-stand-in",
-        summary = "End the time of the director's stand-in early",
+        summary = "End the term of the acting director early",
         page = "/initiatives/{id}/direction/end",
         operation = "direction_end",
         may = "end-stand-in",

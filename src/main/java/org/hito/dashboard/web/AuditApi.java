@@ -10,6 +10,8 @@ import org.hito.dashboard.TrailDesk;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -20,6 +22,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** The auditor's desk by API: sign-ins, refusals and reads in the system's stream, and every other stream. */
 @RestController
+@ApiTag(ApiSubject.AUDIT)
 @RequestMapping("/api/audit")
 class AuditApi {
 
@@ -36,10 +39,8 @@ class AuditApi {
 
     @GetMapping
     @Operation(
-            operationId = "auditEntries",
-            summary =
-                    "Entries of a stream, newest first; the system's (sign-ins, refusals, reads) unless another is named."
-                            + " From and until are days, both included")
+            summary = "List the entries of an audit stream, newest first",
+            description = "The default is the system stream: sign-ins, denied requests and reads. `from` and `until` are inclusive dates.")
     PageOf<EntryJson> entries(
             @RequestParam(defaultValue = "system") String stream,
             @RequestParam(required = false) @Nullable String kind,
@@ -61,7 +62,7 @@ class AuditApi {
     }
 
     @GetMapping("/streams")
-    @Operation(operationId = "auditStreams", summary = "All streams, how long each is, and the hash it ends with")
+    @Operation(summary = "List the audit streams with their lengths and latest hashes")
     PageOf<StreamJson> streams(
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
@@ -77,7 +78,7 @@ class AuditApi {
     }
 
     @GetMapping("/streams/{stream}/entries/{seq}")
-    @Operation(operationId = "auditEntry", summary = "One entry of a stream")
+    @Operation(summary = "Read an entry of an audit stream")
     EntryJson entry(@PathVariable String stream, @PathVariable String seq) {
         return EntryJson.of(desk.entry(new AuditStream(stream), seq), calendar);
     }

@@ -35,9 +35,8 @@ class HistoryApi {
 
     @GetMapping
     @Operation(
-            operationId = "initiativeHistory",
-            summary =
-                    "What happened in an initiative, oldest first; all of it, or by person (username or name), kind of event, phase, from a day on")
+            summary = "List the history of an initiative, oldest first",
+            description = "Filter by person (username or name), kind of event, phase or start date.")
     PageOf<EntryJson> history(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String person,
@@ -57,7 +56,7 @@ class HistoryApi {
     }
 
     @GetMapping("/{seq}")
-    @Operation(operationId = "initiativeHistoryEntry", summary = "One entry of the history of an initiative")
+    @Operation(summary = "Read an entry of an initiative's history")
     EntryJson entry(@PathVariable String id, @PathVariable String seq) {
         return EntryJson.of(history.entry(Ids.ofInitiative(id), seq), calendar);
     }

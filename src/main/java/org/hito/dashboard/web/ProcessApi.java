@@ -1,5 +1,6 @@
 package org.hito.dashboard.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import org.hito.dashboard.LiveDiagram;
 import org.hito.initiative.InitiativeAccess;
@@ -50,11 +51,13 @@ class ProcessApi {
     }
 
     @GetMapping("/api/initiatives/{id}/processes")
+    @Operation(summary = "Read the process tree of an initiative")
     ProcessJson processes(@PathVariable String id) {
         return tree(diagrams.of(access.visible(Ids.ofInitiative(id))));
     }
 
     @GetMapping("/api/projects/{id}/processes")
+    @Operation(summary = "Read the process tree of a project")
     ProcessJson ofProject(@PathVariable String id) {
         return tree(diagrams.of(projects.visible(Ids.of(id, "problem.project-not-found"))));
     }

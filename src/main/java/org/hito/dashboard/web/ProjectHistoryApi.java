@@ -1,5 +1,6 @@
 package org.hito.dashboard.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.dashboard.ProjectHistory;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
@@ -24,6 +25,7 @@ class ProjectHistoryApi {
     }
 
     @GetMapping("/api/projects/{id}/history")
+    @Operation(summary = "List the history of a project")
     PageOf<EntryJson> history(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,

@@ -1,5 +1,6 @@
 package org.hito.document.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -40,6 +41,7 @@ class DocumentApi {
     @PostMapping(path = "/api/documents", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @NotACommand(NotACommand.Reason.UPLOAD)
     @ResponseStatus(HttpStatus.CREATED)
+    @Operation(summary = "Upload a document to an initiative")
     Uploaded upload(@RequestParam MultipartFile file, @RequestParam String initiative) {
         DocumentView document = upload.stream(
                 Ids.ofInitiative(initiative),
@@ -55,6 +57,7 @@ class DocumentApi {
             responseCode = "200",
             description = "OK",
             content = @Content(mediaType = "*/*", schema = @Schema(type = "string", format = "byte")))
+    @Operation(summary = "Download a document")
     void download(@PathVariable String id, HttpServletResponse response) throws IOException {
         read.send(read.view(id), response);
     }

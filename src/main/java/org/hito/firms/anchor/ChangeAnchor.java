@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Replaces the firms that an anchor firm pulls along. Without any, it is no longer an anchor. */
 @CommandRoute(
         name = "name-anchor",
-        summary = "Replace the firms that an anchor firm pulls along; without rows it is no longer an anchor",
+        summary = "Replace the firms linked to an anchor firm; an empty list ends its anchor status",
         page = "/anchors/{id}/change",
         api = "PUT /api/anchors/{id}",
         operation = "anchor_change",

@@ -25,7 +25,7 @@ import org.springframework.http.HttpStatus;
 @Order(1)
 @CommandRoute(
         name = "name-anchor",
-        summary = "Record an anchor firm and the firms that it pulls along",
+        summary = "Record an anchor firm and the firms linked to it",
         page = "/initiatives/{id}/anchors/new",
         api = "POST /api/initiatives/{id}/anchors",
         operation = "anchor_name",

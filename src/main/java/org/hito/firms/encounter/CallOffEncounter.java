@@ -18,7 +18,7 @@ import org.hito.workflow.task.FormInput;
 /** Calls an encounter off, until its first day. The firms are notified and its tasks end. */
 @CommandRoute(
         name = "call-off-encounter",
-        summary = "Call an encounter off, until its first day",
+        summary = "Cancel an encounter, no later than its first day",
         page = "/encounters/{id}/call-off",
         operation = "encounterChange_callOff",
         notice = "encounter.call-off.done")

@@ -23,7 +23,7 @@ import org.springframework.ui.Model;
 /** Records what the answer to a need brought the firm, if the team learns it before the firm is asked. */
 @CommandRoute(
         name = RecordOutcome.FORM,
-        summary = "Record once what the answer to a need brought the firm",
+        summary = "Record the outcome of an answered need",
         page = "/needs/{id}/outcome",
         operation = "need_outcome",
         notice = "business.outcome.recorded")

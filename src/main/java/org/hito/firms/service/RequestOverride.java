@@ -38,7 +38,7 @@ import org.springframework.transaction.annotation.Transactional;
  */
 @CommandRoute(
         name = "request-override",
-        summary = "Ask the council to allow that a firm receives a free service of the same line again",
+        summary = "Ask the council to let a firm repeat a free service",
         page = "/services/{id}/overrides",
         operation = "delivery_ask",
         status = HttpStatus.CREATED,

@@ -20,7 +20,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Order(3)
 @CommandRoute(
         name = "write-off-charge",
-        summary = "Write off the unpaid rest of a charge, with reasons",
+        summary = "Write off the unpaid balance of a charge, with reasons",
         page = "/charges/{id}/write-off",
         operation = "charge_writeOff",
         may = "write-off",

@@ -3,8 +3,11 @@
  * {@link org.hito.identity.community.CommunitySetting}, and finds it seen, changed and on record here.
  */
 @NamedInterface("community")
+@ApiTag(ApiSubject.ADMINISTRATION)
 @NullMarked
 package org.hito.identity.community;
 
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.NamedInterface;

@@ -1,5 +1,6 @@
 package org.hito.identity.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Objects;
 import java.util.UUID;
@@ -34,6 +35,7 @@ class FirstAdministratorApi {
 
     @PostMapping("/api/first-administrator")
     @ResponseStatus(HttpStatus.CREATED)
+    @Operation(summary = "Create the first administrator of a new installation")
     Made make(@RequestBody Claim claim, HttpServletRequest request) {
         PersonView person = first.make(
                 new FirstAdministrator.Claim(

@@ -1,5 +1,6 @@
 package org.hito.identity.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Objects;
@@ -66,10 +67,12 @@ class ForgottenPasswordPages {
         }
     }
 
-    /** The same answer for everybody, known or not; without a mail server nobody gets a link. */
     @PostMapping("/api/forgotten-password")
     @ResponseStatus(HttpStatus.ACCEPTED)
     @ResponseBody
+    @Operation(
+            summary = "Request a password reset link by mail",
+            description = "The response does not reveal whether the account exists. No link is sent without a mail server.")
     void ask(@RequestBody Forgotten sent, HttpServletRequest request) {
         forgotten.ask(Objects.requireNonNullElse(sent.who, ""), OwnPath.HOME, request.getRemoteAddr());
     }

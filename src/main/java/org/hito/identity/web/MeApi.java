@@ -1,5 +1,6 @@
 package org.hito.identity.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -42,6 +43,7 @@ class MeApi {
     record Seat(UUID id, UUID body, String name, String kind, String position) {}
 
     @GetMapping("/api/me")
+    @Operation(summary = "Read your own account, roles and seats")
     Me me() {
         PersonView person = people.current();
         List<HeldSeat> held =

@@ -1,5 +1,6 @@
 package org.hito.identity.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.Objects;
 import org.hito.command.NotACommand;
 import org.hito.identity.FirmAccounts;
@@ -29,16 +30,16 @@ class MyPasswordApi {
     /** @param token of the link that an administrator has made */
     record ByLink(@Nullable String token, @Nullable String password) {}
 
-    /** By whoever has the link of {@code POST /api/people/{id}/password-link}; it works once. */
     @PostMapping("/api/new-password")
     @ResponseStatus(HttpStatus.NO_CONTENT)
+    @Operation(summary = "Set a password with a one-time token")
     void set(@RequestBody ByLink sent) {
         passwords.byLink(Objects.requireNonNullElse(sent.token, ""), Objects.requireNonNullElse(sent.password, ""));
     }
 
-    /** Whoever was invited for a firm wants no account; the password is left out. */
     @PostMapping("/api/new-password/decline")
     @ResponseStatus(HttpStatus.NO_CONTENT)
+    @Operation(summary = "Decline an invitation to a firm account")
     void decline(@RequestBody ByLink sent) {
         accounts.decline(Objects.requireNonNullElse(sent.token, ""));
     }

@@ -1,5 +1,6 @@
 package org.hito.identity.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.UUID;
 import org.hito.identity.PeopleDirectory;
@@ -28,6 +29,7 @@ class PeopleApi {
     }
 
     @GetMapping
+    @Operation(summary = "List user accounts")
     PageOf<Listed> list(
             @RequestParam @Nullable String q,
             @RequestParam @Nullable Role role,
@@ -37,11 +39,13 @@ class PeopleApi {
     }
 
     @GetMapping("/{id}")
+    @Operation(summary = "Read a user account")
     Detail read(@PathVariable UUID id) {
         return directory.detail(id);
     }
 
     @GetMapping("/{id}/tokens")
+    @Operation(summary = "List a person's tokens")
     List<Tokens.Listed> tokens(@PathVariable UUID id) {
         return directory.detail(id).tokens();
     }

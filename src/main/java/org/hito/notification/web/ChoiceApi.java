@@ -1,5 +1,6 @@
 package org.hito.notification.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.util.UUID;
 import org.hito.notification.Choices;
@@ -28,11 +29,13 @@ class ChoiceApi {
             UUID id, String kind, String subject, String text, Instant at, String state, @Nullable Instant sentAt) {}
 
     @GetMapping("/api/me/notifications")
+    @Operation(summary = "Read your notification preferences")
     Choices.NotificationChoices read() {
         return choices.mine();
     }
 
     @GetMapping("/api/me/mails")
+    @Operation(summary = "List the mails addressed to you")
     PageOf<OwnMail> mails(@RequestParam @Nullable String after, @RequestParam @Nullable Integer limit) {
         return mails.page(after, PageLimit.of(limit)).map(ChoiceApi::own);
     }

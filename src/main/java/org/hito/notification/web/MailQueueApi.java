@@ -1,5 +1,6 @@
 package org.hito.notification.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.Arrays;
 import org.hito.notification.Mail;
 import org.hito.notification.MailQueue;
@@ -24,11 +25,13 @@ class MailQueueApi {
     }
 
     @GetMapping
+    @Operation(summary = "Read the status of the mail queue")
     MailQueue.MailStanding standing() {
         return queue.standing();
     }
 
     @GetMapping("/mails")
+    @Operation(summary = "List the mails in the queue")
     PageOf<MailQueue.QueuedMail> mails(
             @RequestParam @Nullable String state,
             @RequestParam @Nullable String after,

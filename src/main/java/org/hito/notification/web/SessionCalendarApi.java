@@ -1,9 +1,12 @@
 package org.hito.notification.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.nio.charset.StandardCharsets;
 import org.hito.council.session.SessionAccess;
 import org.hito.notification.SessionCalendar;
 import org.hito.platform.Ids;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -14,6 +17,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** A session for the reader's own calendar. */
 @RestController
+@ApiTag(ApiSubject.SESSIONS)
 class SessionCalendarApi {
 
     private static final MediaType CALENDAR = new MediaType("text", "calendar", StandardCharsets.UTF_8);
@@ -27,6 +31,7 @@ class SessionCalendarApi {
     }
 
     @GetMapping({"/api/sessions/{id}/calendar", "/sessions/{id}/calendar.ics"})
+    @Operation(summary = "Download a session as an iCalendar file")
     ResponseEntity<byte[]> calendar(@PathVariable String id) {
         byte[] file = calendar.file(access.visible(Ids.of(id))).getBytes(StandardCharsets.UTF_8);
         return ResponseEntity.ok()

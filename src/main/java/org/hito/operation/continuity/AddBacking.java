@@ -14,7 +14,7 @@ import org.springframework.http.HttpStatus;
 /** The director records a policy, plan or government that backs the initiative, and when it ends. */
 @CommandRoute(
         name = "add-backing",
-        summary = "Record what backs an initiative, and until when",
+        summary = "Record a source of support for an initiative and its end date",
         page = "/initiatives/{id}/continuity",
         operation = "continuity_add",
         status = HttpStatus.CREATED,

@@ -15,7 +15,7 @@ import org.hito.platform.Permission;
 /** The director records what is prepared for the end of a backing. */
 @CommandRoute(
         name = "prepare-end",
-        summary = "Record what is prepared for the end of a backing",
+        summary = "Record the preparations for the end of a source of support",
         page = "/initiatives/{id}/continuity/{backing}",
         operation = "continuity_prepare",
         customPage = true)

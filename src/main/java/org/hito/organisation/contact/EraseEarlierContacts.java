@@ -15,7 +15,7 @@ import org.hito.platform.StateMoved;
 /** Erases the people whom a form named before Hito asked for consent. */
 @CommandRoute(
         name = "erase-earlier-contacts",
-        summary = "Erase the people whom a form named before consent was asked for",
+        summary = "Erase the people whom forms named before consent was collected",
         page = "/actors/{id}/earlier-contacts/erase",
         operation = "contact_eraseEarlier",
         notice = "actor.contact.erased",

@@ -10,8 +10,11 @@
  * comes in than was promised nor is used than came in. It pays for nothing, and so takes nothing of what gates release.
  */
 @NamedInterface("funding")
+@ApiTag(ApiSubject.FUNDING)
 @NullMarked
 package org.hito.organisation.funding;
 
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.NamedInterface;

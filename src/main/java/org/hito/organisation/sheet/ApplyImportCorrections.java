@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Corrects registered organisations with the values from an uploaded file. */
 @CommandRoute(
         name = "apply-import-corrections",
-        summary = "Correct the register with the file's values; 409 if no such line is left",
+        summary = "Update registered organisations with the file's values; 409 if no row differs",
         page = "/actors/imports/{id}/corrections",
         api = "POST /api/actor-imports/{id}/corrections",
         operation = "import_correct",

@@ -27,8 +27,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 @CommandRoute(
         name = "confirm-import",
-        summary =
-                "Register all good lines, or none: 409 if one has been registered in the meantime, which the file then shows",
+        summary = "Import all valid rows of organisations; 409 if one was registered in the meantime",
         page = "/actors/imports/{id}/confirm",
         api = "POST /api/actor-imports/{id}/confirm",
         operation = "import_confirm",

@@ -15,25 +15,25 @@ public final class ApiConventions {
 
     private ApiConventions() {}
 
-    /** Operations are grouped by the module that serves them. */
+    /** Operations are grouped by subject; see {@link ApiTag}. */
     public static String tag(Class<?> handler) {
-        return handler.getPackageName().split("\\.", -1)[2];
+        return ApiSubject.of(handler).tag().getName();
     }
 
     /** Adds the errors that every operation of this kind can return. */
     public static void addErrorResponses(Operation operation, boolean writes) {
         Map<String, String> errors = new TreeMap<>(Map.of(
                 "400", "Malformed JSON or parameter",
-                "401", "Not signed in",
-                "403", "Visible, but not allowed for the role",
-                "404", "Unknown, or not visible to the caller"));
+                "401", "The credentials are missing, invalid or expired",
+                "403", "The caller's role or token does not allow this",
+                "404", "The resource does not exist, or the caller may not see it"));
         if (writes) {
-            errors.put("409", "The state has moved on");
+            errors.put("409", "The request conflicts with the current state");
         }
         if (operation.getRequestBody() != null) {
-            errors.put("413", "Too large");
-            errors.put("415", "Wrong type of content");
-            errors.put("422", "The form has errors, all of them named");
+            errors.put("413", "The request is too large");
+            errors.put("415", "Unsupported content type or file type");
+            errors.put("422", "Validation failed; `errors` lists every problem");
         }
         errors.forEach((status, meaning) -> operation.getResponses().computeIfAbsent(status, it -> error(meaning)));
     }

@@ -16,6 +16,7 @@ import io.swagger.v3.oas.models.security.SecurityRequirement;
 import io.swagger.v3.oas.models.security.SecurityScheme;
 import java.net.URI;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springdoc.core.customizers.GlobalOperationCustomizer;
 import org.springdoc.core.customizers.ServerBaseUrlCustomizer;
@@ -35,6 +36,16 @@ class ApiDescription {
 
     private static final String BEARER = "bearer";
 
+    private static final String INTRODUCTION = """
+            Hito manages cluster initiatives from registration to operation.
+
+            - **Authentication:** create a token with `POST /api/tokens` and send it as a bearer token.
+            - **Forms:** get a form's schema and initial values, then send the answers as `{"data": {...}}`.
+            - **Paging:** pass a list's `next` as `after` to get the following page.
+            - **Errors** are RFC 9457 problem details. `detail` says how to fix the request.
+            - **Language:** text is in Spanish, unless `Accept-Language` prefers `en`.
+            """;
+
     static {
         SpringDocUtils.getConfig()
                 .replaceWithSchema(ObjectNode.class, new ObjectSchema().additionalProperties(true))
@@ -47,16 +58,19 @@ class ApiDescription {
                 .info(new Info()
                         .title("Hito")
                         .version("1")
-                        .description("Cluster initiatives from registration to operation. Errors are RFC 9457 problems;"
-                                + " lists page by key; texts follow Accept-Language (es, en).")
+                        .description(INTRODUCTION)
                         .license(new License().name("Apache-2.0").url("https://www.apache.org/licenses/LICENSE-2.0")))
+                .tags(Stream.of(ApiSubject.values())
+                        .filter(subject -> subject != ApiSubject.OTHER)
+                        .map(ApiSubject::tag)
+                        .toList())
                 .components(new Components()
                         .addSecuritySchemes(
                                 BEARER,
                                 new SecurityScheme()
                                         .type(SecurityScheme.Type.HTTP)
                                         .scheme(BEARER)
-                                        .description("A token of POST /api/tokens"))
+                                        .description("A token from POST /api/tokens"))
                         .addSecuritySchemes(
                                 "basic",
                                 new SecurityScheme()
@@ -72,7 +86,7 @@ class ApiDescription {
                 .addProperty("type", new StringSchema().description("urn:hito:problem:<kebab-name>"))
                 .addProperty("title", new StringSchema())
                 .addProperty("status", new IntegerSchema())
-                .addProperty("detail", new StringSchema().description("What happened and how to mend it"))
+                .addProperty("detail", new StringSchema().description("What happened and how to fix it"))
                 .addProperty("instance", new StringSchema())
                 .addProperty(
                         "errors",
@@ -81,7 +95,7 @@ class ApiDescription {
                                         .addProperty("field", new StringSchema())
                                         .addProperty("code", new StringSchema())
                                         .addProperty("message", new StringSchema()))
-                                .description("All that is wrong with a form, of form-invalid only"));
+                                .description("The validation errors of a form-invalid problem"));
     }
 
     /** Names that stay when classes and methods around them do not move, and the refusals that each may answer with. */
@@ -93,7 +107,7 @@ class ApiDescription {
                     && handler.getMethod().getName().equals("make");
             if (open) {
                 operation.addSecurityItem(new SecurityRequirement().addList("basic"));
-                operation.getResponses().addApiResponse("429", ApiConventions.error("Too many failed tries"));
+                operation.getResponses().addApiResponse("429", ApiConventions.error("Too many failed attempts"));
             }
             ApiResponse made = makes(handler) ? operation.getResponses().remove("200") : null;
             if (made != null) {
@@ -116,7 +130,7 @@ class ApiDescription {
                 item.getGet()
                         .addParametersItem(new QueryParameter()
                                 .name(AsOfPaths.AT)
-                                .description("As it stood at the end of this day, or at this moment")
+                                .description("Returns the state at the end of this date, or at this timestamp")
                                 .schema(new StringSchema().example("2027-03-31")));
             }
         });

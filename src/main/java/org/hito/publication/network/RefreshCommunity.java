@@ -8,7 +8,7 @@ import org.hito.platform.Permission;
 /** Reads another community's data now, instead of waiting for the daily read. */
 @CommandRoute(
         name = "refresh-community",
-        summary = "Read another community's data again now",
+        summary = "Refresh another community's data",
         page = "/communities/{id}/read",
         operation = "network_read",
         transactional = false)

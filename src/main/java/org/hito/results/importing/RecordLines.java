@@ -21,7 +21,7 @@ import org.springframework.context.MessageSource;
 /** Records the measurements in a text: all of them, or none if one is invalid. */
 @CommandRoute(
         name = RecordLines.NAME,
-        summary = "Record lines of measurements: all of them, or none",
+        summary = "Record several measurements, or none if one is invalid",
         page = "/initiatives/{id}/results/lines",
         api = "POST /api/initiatives/{id}/measurements",
         query = {"decimal", "dateOrder", "periodKind", "indicator", "series", "valueColumn"},

@@ -3,8 +3,11 @@
  * modules need. Camunda types appear only in this module and in {@code process} packages.
  */
 @NamedInterface("engine")
+@ApiTag(ApiSubject.MODELS)
 @NullMarked
 package org.hito.workflow.engine;
 
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.NamedInterface;

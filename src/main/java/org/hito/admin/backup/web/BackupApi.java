@@ -1,5 +1,6 @@
 package org.hito.admin.backup.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.admin.backup.Backups;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -15,6 +16,7 @@ class BackupApi {
     }
 
     @GetMapping("/api/backups")
+    @Operation(summary = "Read the status of backups")
     Backups.BackupStanding standing() {
         return backups.standing();
     }

@@ -58,9 +58,7 @@ class KeepingApi {
     record Gone(String kind, UUID id, Ground ground, Instant at, long entry, @Nullable LocalDate until) {}
 
     @GetMapping("/api/retention")
-    @Operation(
-            summary =
-                    "How long each class of things is kept, whose time is over, holds, what was erased, and how much room all takes")
+    @Operation(summary = "Read the retention periods, holds, due and past erasures, and storage use")
     Retention show() {
         return new Retention(
                 Arrays.stream(KeptFor.values())
@@ -85,14 +83,16 @@ class KeepingApi {
     }
 
     @GetMapping("/api/people/{id}/waiting")
-    @Operation(summary = "What waits for a person and for nobody else: it stays undone once the account is closed")
+    @Operation(
+            summary = "List the work that only this person can do",
+            description = "This work stays undone if the account is closed.")
     List<LeftBehind.Waiting> waiting(@PathVariable String id) {
         return left.by(of(id));
     }
 
     @TodayOnly
     @GetMapping("/api/people/{id}/erasure")
-    @Operation(summary = "What would be erased of a person, and what stays")
+    @Operation(summary = "Preview which of a person's data an erasure would remove")
     Erasure.Outlook look(@PathVariable String id) {
         return erasure.look(of(id));
     }

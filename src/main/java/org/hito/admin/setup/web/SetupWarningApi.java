@@ -1,5 +1,6 @@
 package org.hito.admin.setup.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import org.hito.admin.setup.SetupWarnings;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -16,6 +17,7 @@ class SetupWarningApi {
     }
 
     @GetMapping("/api/setup-warnings")
+    @Operation(summary = "List warnings about the installation's settings")
     List<SetupWarnings.SetupWarning> setupWarnings() {
         return warnings.all();
     }

@@ -22,7 +22,9 @@ class TakeoutApi {
 
     @GetMapping(path = "/api/community/export.zip", produces = ZIP)
     @ExpensiveExport
-    @Operation(summary = "Everything that the community has, as JSON, CSV and files; for administrators")
+    @Operation(
+            summary = "Export all of the community's data as JSON, CSV and files",
+            description = "For administrators.")
     void take(HttpServletResponse response) throws IOException {
         everything.begin();
         zip(response);

@@ -152,9 +152,8 @@ class CluePages {
     @GetMapping("/api/audit/clues")
     @ResponseBody
     @Operation(
-            operationId = "auditClues",
-            summary =
-                    "Entries that an auditor looks into first, newest first; from and to are days, both included, the year until today if they are left out")
+            summary = "List the red flags in the audit log, newest first",
+            description = "`from` and `to` are inclusive dates. The default is the year up to today.")
     PageOf<ClueJson> data(
             @ParameterObject AskedClue typed,
             @RequestParam(required = false) @Nullable String after,

@@ -49,17 +49,13 @@ class TimesApi {
     }
 
     @GetMapping("/api/audit/times")
-    @Operation(
-            operationId = "auditTimes",
-            summary = "How long each step of a model took in all initiatives, and what waits there now; for auditors")
+    @Operation(summary = "Read the step durations and waiting work of all initiatives", description = "For auditors.")
     TimesJson all(@RequestParam(required = false) @Nullable String model) {
         return json(times.show(new Asked(null, model)));
     }
 
     @GetMapping("/api/initiatives/{id}/times")
-    @Operation(
-            operationId = "initiativeTimes",
-            summary = "How long each step of a model took in an initiative, and what waits there now")
+    @Operation(summary = "Read the step durations and waiting work of an initiative")
     TimesJson ofInitiative(@PathVariable String id, @RequestParam(required = false) @Nullable String model) {
         return json(times.show(new Asked(Ids.ofInitiative(id), model)));
     }

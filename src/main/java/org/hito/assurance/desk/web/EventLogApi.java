@@ -31,9 +31,8 @@ class EventLogApi {
     @GetMapping("/api/audit/events.ocel.json")
     @ExpensiveExport
     @Operation(
-            operationId = "auditEventLog",
-            summary =
-                    "OCEL 2.0 of the history of an initiative, or of all histories for auditors; from and to are days, both included")
+            summary = "Export the audit log as an OCEL 2.0 event log",
+            description = "Covers one initiative or, for auditors, all streams. `from` and `to` are inclusive dates.")
     void events(
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,

@@ -49,8 +49,8 @@ class SamplePages {
     @GetMapping("/api/audit/sample")
     @ResponseBody
     @Operation(
-            operationId = "auditSample",
-            summary = "Decisions drawn by a seed: those whose SHA-256 of seed, colon and id comes first")
+            summary = "Draw a reproducible sample of decisions",
+            description = "The sample contains the decisions with the lowest SHA-256 of `seed:id`.")
     SampleJson drawn(
             @RequestParam String seed,
             @RequestParam(required = false) @Nullable Integer size,

@@ -25,10 +25,7 @@ class TrailSearchApi {
     }
 
     @GetMapping("/api/audit/search")
-    @Operation(
-            operationId = "auditSearch",
-            summary =
-                    "Entries of all histories that have these words, newest first; from and to are days, both included")
+    @Operation(summary = "Search the audit log, newest first", description = "`from` and `to` are inclusive dates.")
     PageOf<EntryJson> search(
             @ParameterObject AskedTrail asked,
             @RequestParam(required = false) @Nullable String after,

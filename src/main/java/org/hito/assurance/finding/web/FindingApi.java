@@ -1,5 +1,6 @@
 package org.hito.assurance.finding.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.assurance.finding.Finding;
 import org.hito.assurance.finding.Findings;
@@ -24,8 +25,10 @@ class FindingApi {
         this.findings = findings;
     }
 
-    /** Newest first: all of them for auditors, for others those that they answer. */
     @GetMapping
+    @Operation(
+            summary = "List audit findings, newest first",
+            description = "Auditors see all findings. Others see those that they answer.")
     PageOf<Finding> all(
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
@@ -33,6 +36,7 @@ class FindingApi {
     }
 
     @GetMapping("/{id}")
+    @Operation(summary = "Read an audit finding")
     Finding one(@PathVariable String id) {
         return findings.get(of(id));
     }

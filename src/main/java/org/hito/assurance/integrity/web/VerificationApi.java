@@ -26,24 +26,24 @@ class VerificationApi {
     @TodayOnly
     @GetMapping("/api/initiatives/{id}/history/verification")
     @Operation(
-            operationId = "verifyInitiativeHistory",
-            summary = "Checks the audit entries, records and process steps of an initiative; for auditors")
+            summary = "Verify the audit entries, records and process steps of an initiative",
+            description = "For auditors.")
     VerdictJson initiative(@PathVariable String id) {
         return VerdictJson.of(check.initiative(Ids.ofInitiative(id), "/api/initiatives/" + id), calendar);
     }
 
     @GetMapping("/api/audit/verification")
     @Operation(
-            operationId = "auditVerification",
-            summary = "Recomputes every stream; one with a known difference is not whole either; for auditors")
+            summary = "Verify the hash chain of every audit stream",
+            description = "For auditors. A stream with a known difference also fails.")
     List<VerdictJson> streams() {
         return check.streams().stream().map(it -> VerdictJson.of(it, calendar)).toList();
     }
 
     @GetMapping("/api/audit/records")
     @Operation(
-            operationId = "auditRecords",
-            summary = "Compares all records and process steps with the audit log and lists what differs; for auditors")
+            summary = "Compare all records and process steps with the audit log",
+            description = "For auditors. Lists the differences.")
     List<Difference> records() {
         return check.records();
     }

@@ -29,9 +29,8 @@ class ProofApi {
     @GetMapping(path = "/api/rounds/{id}/proof.zip", produces = ZIP)
     @ExpensiveExport
     @Operation(
-            operationId = "proofOfDecision",
-            summary =
-                    "All that is needed to check a decision without this server: java Verify.java in the unpacked folder")
+            summary = "Download the proof of a decision",
+            description = "To verify it without this server, unpack it and run `java Verify.java`.")
     void ofDecision(@PathVariable String id, HttpServletResponse response) throws IOException {
         send.to(response, "/rounds/" + id, proofs.ofDecision(Ids.of(id, "problem.round-not-found")), null);
     }
@@ -39,14 +38,14 @@ class ProofApi {
     @TodayOnly
     @GetMapping(path = "/api/initiatives/{id}/proof.zip", produces = ZIP)
     @ExpensiveExport
-    @Operation(operationId = "proofOfInitiative", summary = "The same for an initiative; for its team and auditors")
+    @Operation(summary = "Download the proof of an initiative's history", description = "For its team and auditors.")
     void ofInitiative(@PathVariable String id, HttpServletResponse response) throws IOException {
         send.to(response, "/initiatives/" + id, proofs.ofInitiative(Ids.ofInitiative(id)), null);
     }
 
     @GetMapping(path = "/api/audit/proof.zip", produces = ZIP)
     @ExpensiveExport
-    @Operation(operationId = "proofOfEverything", summary = "The same for the whole community; for auditors")
+    @Operation(summary = "Download the proof of the whole audit log", description = "For auditors.")
     void ofEverything(HttpServletResponse response) throws IOException {
         send.to(response, "/audit", proofs.ofEverything(), null);
     }

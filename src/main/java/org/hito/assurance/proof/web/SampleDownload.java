@@ -34,9 +34,7 @@ class SampleDownload {
             path = {"/api/audit/sample.zip", "/audit/sample.zip"},
             produces = ZIP)
     @ExpensiveExport
-    @Operation(
-            operationId = "auditSampleFiles",
-            summary = "The same decisions as one file, each with its votes and papers as its proof has them")
+    @Operation(summary = "Download a sample of decisions with their votes and documents")
     void taken(
             @RequestParam String seed,
             @RequestParam(required = false) @Nullable Integer size,

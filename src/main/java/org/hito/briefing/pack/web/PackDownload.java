@@ -1,5 +1,6 @@
 package org.hito.briefing.pack.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -50,6 +51,7 @@ class PackDownload {
                     @Content(
                             mediaType = MediaType.APPLICATION_PDF_VALUE,
                             schema = @Schema(type = "string", format = "byte")))
+    @Operation(summary = "Download the meeting pack of a session")
     void meetingPack(@PathVariable String id, HttpServletResponse response) throws IOException {
         send(access.visible(Ids.of(id)), response);
     }

@@ -1,5 +1,6 @@
 package org.hito.council.advisory.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.Optional;
 import org.hito.platform.Ids;
@@ -23,8 +24,8 @@ class OpinionApi {
         this.views = views;
     }
 
-    /** Of an initiative, or else of a body; newest first. */
     @GetMapping
+    @Operation(summary = "List the advisory opinions of an initiative or a body, newest first")
     PageOf<OpinionView> list(
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(required = false) @Nullable String body,
@@ -41,6 +42,7 @@ class OpinionApi {
     }
 
     @GetMapping("/{id}")
+    @Operation(summary = "Read an advisory opinion")
     OpinionView opinion(@PathVariable String id) {
         return views.of(Ids.of(id));
     }

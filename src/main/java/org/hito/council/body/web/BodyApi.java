@@ -1,5 +1,6 @@
 package org.hito.council.body.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.platform.Ids;
@@ -24,6 +25,7 @@ class BodyApi {
     }
 
     @GetMapping("/api/bodies")
+    @Operation(summary = "List councils and advisory bodies")
     PageOf<BodyView> list(
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
@@ -31,6 +33,7 @@ class BodyApi {
     }
 
     @GetMapping("/api/bodies/{id}")
+    @Operation(summary = "Read a council or advisory body with its seats")
     BodyView body(@PathVariable String id) {
         return views.of(bodies.get(Ids.of(id)));
     }

@@ -1,5 +1,6 @@
 package org.hito.council.body.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
@@ -20,8 +21,8 @@ class RuleApi {
         this.views = views;
     }
 
-    /** Every rule that the body had, has or will have, newest first. */
     @GetMapping("/api/bodies/{id}/rules")
+    @Operation(summary = "List the past, current and future voting rules of a body")
     PageOf<BodyView.RuleView> rules(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -29,8 +30,8 @@ class RuleApi {
         return PageOf.of(views.rules(Ids.of(id)), after, PageLimit.of(limit), BodyView.RuleView::version);
     }
 
-    /** Rules that come with the product; none of them is law for a cluster council. */
     @GetMapping("/api/rule-packs")
+    @Operation(summary = "List the built-in sets of voting rules")
     List<BodyView.PackView> packs() {
         return views.packs();
     }

@@ -1,5 +1,6 @@
 package org.hito.council.condition.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.council.condition.ConditionList;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
@@ -24,8 +25,10 @@ class ConditionApi {
         this.views = views;
     }
 
-    /** The one that is due first before the others; with {@code pending}, only those that are not settled. */
     @GetMapping
+    @Operation(
+            summary = "List the conditions of approvals by due date",
+            description = "With `pending`, settled conditions are left out.")
     PageOf<ConditionView> list(
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(required = false) @Nullable String body,
@@ -41,6 +44,7 @@ class ConditionApi {
     }
 
     @GetMapping("/{id}")
+    @Operation(summary = "Read a condition of an approval")
     ConditionView condition(@PathVariable String id) {
         return views.of(list.visible(Ids.of(id)));
     }

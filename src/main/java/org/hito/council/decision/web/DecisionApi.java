@@ -45,8 +45,8 @@ class DecisionApi {
 
     @GetMapping("/api/decisions")
     @Operation(
-            summary =
-                    "What bodies resolved, newest first. From and to are days, both included; review is DUE or PLANNED")
+            summary = "List decisions, newest first",
+            description = "`from` and `to` are inclusive dates. `review` is DUE or PLANNED.")
     PageOf<DecisionView> list(
             @ParameterObject @ModelAttribute AskedDecisions asked,
             @RequestParam(required = false) @Nullable String after,
@@ -57,7 +57,9 @@ class DecisionApi {
     @TodayOnly
     @GetMapping("/api/decisions/export")
     @ExpensiveExport
-    @Operation(summary = "The decisions of a search as a file: csv with all of them, or pdf with the newest 500")
+    @Operation(
+            summary = "Export decisions as CSV or PDF",
+            description = "The CSV file has all matching decisions. The PDF has the newest 500.")
     void export(
             @RequestParam(defaultValue = "csv") String format,
             @ParameterObject @ModelAttribute AskedDecisions asked,
@@ -67,13 +69,15 @@ class DecisionApi {
     }
 
     @GetMapping("/api/decisions/{id}")
-    @Operation(summary = "One decision; its id is that of the round that decided")
+    @Operation(summary = "Read a decision", description = "A decision has the id of the round that made it.")
     DecisionView decision(@PathVariable String id) {
         return views.of(register.visible(of(id)));
     }
 
     @GetMapping("/api/bodies/{id}/members")
-    @Operation(summary = "How each member took part in the rounds of a body; for its chair and the auditor")
+    @Operation(
+            summary = "Read each member's participation in the votes of a body",
+            description = "For the body's chair and auditors.")
     List<MemberView> members(@PathVariable String id) {
         return memberViews.of(members.of(Ids.of(id, "problem.body-not-found")));
     }

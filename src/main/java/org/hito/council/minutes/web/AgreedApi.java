@@ -1,5 +1,6 @@
 package org.hito.council.minutes.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import org.hito.council.session.AgreedBefore;
 import org.hito.council.session.SessionAccess;
@@ -22,8 +23,10 @@ class AgreedApi {
 
     record AgreedTasks(List<AgreedBefore.AgreedLine> items) {}
 
-    /** What the body of a session has agreed to have done: what is open, and what was settled since its last session. */
     @GetMapping("/api/sessions/{id}/agreed-tasks")
+    @Operation(
+            summary = "List the agreed tasks to review at a session",
+            description = "Includes the body's open tasks and those settled since its last session.")
     AgreedTasks agreed(@PathVariable String id) {
         return new AgreedTasks(agreed.of(sessions.visible(Ids.of(id))));
     }

@@ -1,5 +1,6 @@
 package org.hito.council.minutes.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.platform.Ids;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -17,8 +18,8 @@ class DraftApi {
         this.views = views;
     }
 
-    /** Empty where minutes were drafted without words of their own. */
     @GetMapping("/draft")
+    @Operation(summary = "Read the editable text of draft minutes")
     DraftView draft(@PathVariable String id) {
         return views.of(Ids.of(id));
     }

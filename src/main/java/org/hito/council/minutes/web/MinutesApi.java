@@ -51,8 +51,8 @@ class MinutesApi {
         this.votes = votes;
     }
 
-    /** The newest first. */
     @GetMapping
+    @Operation(summary = "List minutes, newest first")
     PageOf<MinutesView.LineView> list(
             @RequestParam(required = false) @Nullable String body,
             @RequestParam(required = false) @Nullable String session,
@@ -75,21 +75,24 @@ class MinutesApi {
 
     record WrittenVoteList(List<MinutesView.VoteView> items) {}
 
-    /** Votes in writing without minutes, for their chair and the secretary of their initiative; the newest first. */
     @GetMapping("/votes")
+    @Operation(summary = "List written votes that have no minutes yet")
     WrittenVoteList votes() {
         return new WrittenVoteList(votes.waiting().stream().map(views::vote).toList());
     }
 
     @GetMapping("/{id}")
+    @Operation(summary = "Read a set of minutes")
     MinutesView minutes(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
         reading.read(minutes.id());
         return views.of(minutes);
     }
 
-    /** The paper, tagged for screen readers; Spanish is the record, {@code ?lang=en} or {@code Accept-Language} its copy. */
     @GetMapping(value = "/{id}/pdf", produces = "application/pdf")
+    @Operation(
+            summary = "Download minutes as a PDF",
+            description = "The Spanish text is the official record. Use `Accept-Language: en` for an English copy.")
     ResponseEntity<byte[]> pdf(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
         reading.read(minutes.id());

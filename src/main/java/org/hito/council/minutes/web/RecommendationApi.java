@@ -1,5 +1,6 @@
 package org.hito.council.minutes.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.council.body.Bodies;
 import org.hito.council.minutes.Recommendations;
 import org.hito.platform.Ids;
@@ -23,8 +24,8 @@ class RecommendationApi {
         this.recommendations = recommendations;
     }
 
-    /** What an advisory council recommended in the minutes that you may read, latest session first. */
     @GetMapping("/api/bodies/{id}/recommendations")
+    @Operation(summary = "List the recommendations of an advisory council")
     PageOf<Recommendations.RecommendedPoint> list(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,

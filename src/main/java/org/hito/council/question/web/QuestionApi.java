@@ -1,5 +1,6 @@
 package org.hito.council.question.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import org.hito.council.question.QuestionsOfItem;
 import org.hito.platform.Ids;
@@ -19,8 +20,10 @@ class QuestionApi {
         this.questions = questions;
     }
 
-    /** Of all rounds on the same item, oldest first; none for a recused reader. */
     @GetMapping
+    @Operation(
+            summary = "List the members' questions about the item of a round",
+            description = "Covers all rounds on the item, oldest first. The list is empty for a recused member.")
     List<QuestionsOfItem.Asked> questions(@PathVariable String id) {
         return questions.of(Ids.of(id));
     }

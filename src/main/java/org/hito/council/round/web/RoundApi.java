@@ -1,5 +1,6 @@
 package org.hito.council.round.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import org.hito.council.item.Paper;
 import org.hito.council.round.Round;
@@ -31,6 +32,7 @@ class RoundApi {
     }
 
     @GetMapping
+    @Operation(summary = "List voting rounds")
     PageOf<RoundView> list(
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(required = false) @Nullable String body,
@@ -45,12 +47,15 @@ class RoundApi {
     }
 
     @GetMapping("/{id}")
+    @Operation(summary = "Read a voting round")
     RoundView round(@PathVariable String id) {
         return views.of(access.visible(Ids.of(id)));
     }
 
-    /** What the members read before they vote; 403 to a recused one. */
     @GetMapping("/{id}/papers")
+    @Operation(
+            summary = "Read the material that members review before they vote",
+            description = "A recused member gets 403.")
     List<Paper> papers(@PathVariable String id) {
         Round round = access.visible(Ids.of(id));
         access.papersMustBeOpen(round.item().id());

@@ -1,5 +1,6 @@
 package org.hito.council.session.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -36,9 +37,9 @@ class AgendaApi {
         this.papers = papers;
     }
 
-    /** A file that members read before the point. */
     @NotACommand(NotACommand.Reason.UPLOAD)
     @PostMapping(path = "/api/sessions/{id}/items/{number}/papers", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
+    @Operation(summary = "Attach a file to an agenda point")
     SessionView add(@PathVariable String id, @PathVariable int number, @RequestParam MultipartFile file) {
         keep.add(seen(id).id(), number, name(file), file);
         return views.of(seen(id));
@@ -49,6 +50,7 @@ class AgendaApi {
             responseCode = "200",
             description = "OK",
             content = @Content(mediaType = "*/*", schema = @Schema(type = "string", format = "byte")))
+    @Operation(summary = "Download a file of an agenda point")
     void paper(@PathVariable String id, @PathVariable String paper, HttpServletResponse response) throws IOException {
         papers.download(keep.readable(seen(id), Ids.of(paper))).send(response);
     }

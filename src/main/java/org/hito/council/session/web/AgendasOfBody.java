@@ -1,5 +1,6 @@
 package org.hito.council.session.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
@@ -30,6 +31,7 @@ class AgendasOfBody {
     }
 
     @GetMapping("/api/bodies/{id}/agendas")
+    @Operation(summary = "List the saved agendas of a body")
     List<AgendaView> agendas(@PathVariable String id) {
         return agendas.of(convened(id)).stream()
                 .map(it -> new AgendaView(it.id(), it.name()))

@@ -1,5 +1,6 @@
 package org.hito.council.session.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import org.hito.council.session.PhonedVotesOfRound;
 import org.hito.platform.Ids;
@@ -20,6 +21,7 @@ class PhoneApi {
     }
 
     @GetMapping
+    @Operation(summary = "List the votes given by phone in a round")
     List<PhonedVotesOfRound.Phoned> votes(@PathVariable String id) {
         return votes.of(Ids.of(id));
     }

@@ -1,5 +1,6 @@
 package org.hito.council.session.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.Optional;
 import org.hito.command.Target;
@@ -64,8 +65,8 @@ class SessionApi {
         this.points = points;
     }
 
-    /** The latest planned one first. */
     @GetMapping
+    @Operation(summary = "List sessions, latest first")
     PageOf<SessionView> list(
             @RequestParam(required = false) @Nullable String body,
             @RequestParam(required = false) @Nullable String status,
@@ -81,9 +82,9 @@ class SessionApi {
                 .with(views::of);
     }
 
-    /** What speaks against calling that body to that day and hour, and does not forbid it. */
     @TodayOnly
     @GetMapping("/warnings")
+    @Operation(summary = "Check a proposed session date for scheduling warnings")
     Warnings warnings(
             @RequestParam String body,
             @RequestParam(required = false) @Nullable String date,
@@ -92,17 +93,20 @@ class SessionApi {
     }
 
     @GetMapping("/{id}")
+    @Operation(summary = "Read a session with its agenda")
     SessionView session(@PathVariable String id) {
         return views.of(seen(id));
     }
 
     @GetMapping("/{id}/attendance")
+    @Operation(summary = "Get the attendance form of a session")
     FormOfAct attendance(@PathVariable String id) {
         RecordAttendance.Form form = attendance.form(seen(id));
         return FormOfAct.of(form.schema(), form.data());
     }
 
     @GetMapping("/{id}/items/{number}/show-of-hands")
+    @Operation(summary = "Get the form for a show of hands")
     FormOfAct hands(@PathVariable String id, @PathVariable String number) {
         PointContext context = points.find(Target.of(Ids.of(id)).with("number", number));
         hands.permission(context).require();

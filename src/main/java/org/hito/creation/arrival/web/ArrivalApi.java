@@ -1,5 +1,6 @@
 package org.hito.creation.arrival.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -66,8 +67,10 @@ class ArrivalApi {
         this.arrivals = arrivals;
     }
 
-    /** What is on record of its life before; 404 where it began here. */
     @GetMapping("/{id}/arrival")
+    @Operation(
+            summary = "Read the earlier history of an initiative that was brought in",
+            description = "Returns 404 for an initiative that began in Hito.")
     ArrivalJson arrival(@PathVariable String id) {
         return arrivals.of(access.visible(Ids.ofInitiative(id)).id())
                 .map(ArrivalJson::of)

@@ -1,5 +1,6 @@
 package org.hito.creation.arrival.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
@@ -98,17 +99,19 @@ class ArrivalSheetPages {
         return "redirect:/initiatives/brought-in";
     }
 
-    /** What the files say, as answers to the form {@code bring-in-initiative}, and what is wrong with them; changes nothing. */
     @PostMapping("/api/initiatives/brought-in/file")
     @NotACommand(NotACommand.Reason.UPLOAD)
     @ResponseBody
+    @Operation(
+            summary = "Preview the import of an existing initiative from spreadsheets",
+            description = "Returns data for the form `bring-in-initiative` and any problems. Changes nothing.")
     ReadSheets preview(@RequestParam List<MultipartFile> file, @ParameterObject @ModelAttribute ImportOptions options) {
         return importer.read(imports.read(importer, null, UploadedFile.of(file), options.toAnswers()));
     }
 
-    /** The workbook to fill in, with an example. */
     @TodayOnly
     @GetMapping({"/initiatives/brought-in/template.xlsx", "/api/initiatives/brought-in/template.xlsx"})
+    @Operation(summary = "Download the workbook template for an existing initiative")
     void template(HttpServletResponse response) throws IOException {
         forms.form(BringInInitiativeStart.class, null);
         response.setContentType(WORKBOOK);

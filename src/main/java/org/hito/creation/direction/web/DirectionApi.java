@@ -1,5 +1,6 @@
 package org.hito.creation.direction.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.creation.direction.DirectedInitiative;
 import org.hito.creation.direction.Naming;
 import org.hito.platform.Ids;
@@ -22,6 +23,7 @@ class DirectionApi {
     }
 
     @GetMapping
+    @Operation(summary = "Read who directs an initiative")
     DirectionJson direction(@PathVariable String id) {
         return views.view(new DirectedInitiative(naming.visible(Ids.ofInitiative(id))));
     }

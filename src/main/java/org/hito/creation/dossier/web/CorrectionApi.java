@@ -1,5 +1,6 @@
 package org.hito.creation.dossier.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.command.NotACommand;
@@ -33,14 +34,17 @@ class CorrectionApi {
     }
 
     @GetMapping
+    @Operation(summary = "Get the form for correcting a section of a dossier")
     CorrectionForm form(@PathVariable String id, @PathVariable String form) {
         TaskForms.Handed handed = corrections.handed(Ids.ofInitiative(id), form);
         return new CorrectionForm(handed.schema().json(), handed.readable());
     }
 
-    /** All answers as they should stand, and the reason. */
     @PostMapping
     @NotACommand(NotACommand.Reason.TASK)
+    @Operation(
+            summary = "Correct a section of a dossier",
+            description = "Send all answers, with the reason in `correctionGrounds`.")
     Map<String, Boolean> correct(@PathVariable String id, @PathVariable String form, @RequestBody SentForm sent) {
         UUID initiative = Ids.ofInitiative(id);
         // Whoever may not correct it does not learn that something else was wrong.

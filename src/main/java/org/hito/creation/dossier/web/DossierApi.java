@@ -1,5 +1,6 @@
 package org.hito.creation.dossier.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -37,11 +38,10 @@ class DossierApi {
         this.download = download;
     }
 
-    /**
-     * @param phase only this one, or all
-     * @param round number of a submission; without it, work in progress for those who see it
-     */
     @GetMapping("/api/initiatives/{id}/dossier")
+    @Operation(
+            summary = "Read the dossier of an initiative",
+            description = "`phase` selects one phase. `round` selects a submission; without it, those who may see work in progress get that.")
     Export export(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String phase,
@@ -68,6 +68,7 @@ class DossierApi {
      * @param round number of a submission, or the last one
      */
     @GetMapping(value = "/api/initiatives/{id}/dossier.pdf", produces = "application/pdf")
+    @Operation(summary = "Download a submitted dossier as a PDF")
     ResponseEntity<byte[]> pdf(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String phase,

@@ -1,5 +1,6 @@
 package org.hito.creation.registration.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.command.NotACommand;
 import org.hito.creation.phase.ReplanMilestone;
 import org.hito.creation.phase.SentPlan;
@@ -38,6 +39,7 @@ class InitiativeApi {
     }
 
     @GetMapping
+    @Operation(summary = "List initiatives")
     PageOf<InitiativeJson> list(
             @RequestParam(required = false) @Nullable String status,
             @RequestParam(required = false) @Nullable String phase,
@@ -58,13 +60,14 @@ class InitiativeApi {
     }
 
     @GetMapping("/{id}")
+    @Operation(summary = "Read an initiative with its milestones")
     InitiativeJson initiative(@PathVariable String id) {
         return views.of(Ids.ofInitiative(id));
     }
 
-    /** What the same body would move if it were sent to {@code /plan}; changes nothing. */
     @PostMapping("/{id}/plan/preview")
     @NotACommand(NotACommand.Reason.READ_ONLY)
+    @Operation(summary = "Preview a change to the planned date of a milestone")
     PlanPreview preview(@PathVariable String id, @RequestBody SentPlan sent) {
         return PlanPreview.of(replan.preview(Ids.ofInitiative(id), sent));
     }

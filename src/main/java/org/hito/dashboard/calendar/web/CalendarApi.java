@@ -1,5 +1,6 @@
 package org.hito.dashboard.calendar.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -47,8 +48,10 @@ class CalendarApi {
         this.calendar = calendar;
     }
 
-    /** Day by day, both days included; two years at most. */
     @GetMapping
+    @Operation(
+            summary = "List your calendar entries between two dates",
+            description = "`from` and `to` are inclusive dates. The range is at most two years.")
     PageOf<DatedJson> between(
             @RequestParam @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate from,
             @RequestParam @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) LocalDate to) {

@@ -1,5 +1,6 @@
 package org.hito.dashboard.cockpit.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -58,8 +59,8 @@ class CouncilAheadApi {
         this.ahead = ahead;
     }
 
-    /** Of the initiatives to whose team the reader belongs. */
     @GetMapping("/api/portfolio/councils")
+    @Operation(summary = "List the ready and upcoming council items of your initiatives")
     List<CouncilAheadJson> councils() {
         return ahead.mine().stream().map(CouncilAheadApi::json).toList();
     }

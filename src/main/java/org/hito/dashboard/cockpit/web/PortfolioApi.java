@@ -1,5 +1,6 @@
 package org.hito.dashboard.cockpit.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -77,6 +78,7 @@ class PortfolioApi {
     }
 
     @GetMapping("/api/portfolio")
+    @Operation(summary = "List initiatives with their status, pending work and expected dates")
     PageOf<PortfolioJson> portfolio(
             @RequestParam(required = false) @Nullable String status,
             @RequestParam(required = false) @Nullable String phase,

@@ -1,5 +1,6 @@
 package org.hito.dashboard.drill.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.dashboard.drill.RunDrill;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
@@ -18,8 +19,10 @@ class DrillApi {
         this.run = run;
     }
 
-    /** The institutions to choose from, and what happens if the named one leaves. */
     @GetMapping("/api/initiatives/{id}/drill")
+    @Operation(
+            summary = "Simulate an institution's departure from an initiative",
+            description = "Also lists the institutions to choose from.")
     RunDrill.Answer of(@PathVariable String id, @RequestParam(defaultValue = "") String institution) {
         RunDrill.Answer answer = run.execute(Ids.ofInitiative(id), institution);
         if (!institution.isBlank() && answer.drill() == null) {

@@ -1,5 +1,6 @@
 package org.hito.dashboard.report.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -58,6 +59,9 @@ class ReportDownload {
 
     @GetMapping({"/cockpit/report", "/api/portfolio/report"})
     @ExpensiveExport
+    @Operation(
+            summary = "Download the portfolio report as a PDF or a workbook",
+            description = "The default period is the last month.")
     ResponseEntity<byte[]> report(
             @RequestParam(defaultValue = "pdf") String format,
             @RequestParam(required = false) @Nullable String q,

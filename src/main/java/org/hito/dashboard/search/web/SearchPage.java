@@ -1,5 +1,6 @@
 package org.hito.dashboard.search.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.UUID;
@@ -67,6 +68,7 @@ class SearchPage implements LoggedReads {
 
     @GetMapping("/api/search")
     @ResponseBody
+    @Operation(summary = "Search all records that you may read")
     FoundJson find(@RequestParam(defaultValue = "") String q) {
         GlobalSearch.Results results = search.find(q, "", PER_TYPE);
         Finder.Found found = results.found();

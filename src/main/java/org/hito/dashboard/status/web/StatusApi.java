@@ -1,5 +1,6 @@
 package org.hito.dashboard.status.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
 import org.hito.platform.Ids;
@@ -18,6 +19,7 @@ class StatusApi {
     }
 
     @GetMapping("/api/initiatives/{id}/status")
+    @Operation(summary = "Read whether an initiative is on track, and why")
     Health initiativeStatus(@PathVariable String id) {
         return health.of(Ids.ofInitiative(id));
     }

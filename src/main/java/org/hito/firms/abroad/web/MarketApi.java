@@ -26,7 +26,8 @@ class MarketApi {
 
     @GetMapping
     @Operation(
-            summary = "Steps of firms abroad, the newest first; the newest of a firm in a market tells where it stands")
+            summary = "List the progress of firms in foreign markets, newest first",
+            description = "A firm's newest entry for a market is its current stage.")
     PageOf<MarketStep> all(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,

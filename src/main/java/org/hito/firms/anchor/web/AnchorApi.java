@@ -1,5 +1,6 @@
 package org.hito.firms.anchor.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.UUID;
 import org.hito.firms.anchor.AnchorFirm;
@@ -23,8 +24,8 @@ class AnchorApi {
         this.anchors = anchors;
     }
 
-    /** As they stand, by name. */
     @GetMapping("/api/initiatives/{id}/anchors")
+    @Operation(summary = "List the anchor firms of an initiative by name")
     PageOf<AnchorFirm> all(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -33,12 +34,13 @@ class AnchorApi {
     }
 
     @GetMapping("/api/anchors/{id}")
+    @Operation(summary = "Read an anchor firm")
     AnchorFirm one(@PathVariable String id) {
         return anchors.versions(of(id)).get(0);
     }
 
-    /** Everything that was recorded of it, the last version first. */
     @GetMapping("/api/anchors/{id}/versions")
+    @Operation(summary = "List the versions of an anchor firm's record, newest first")
     List<AnchorFirm> versions(@PathVariable String id) {
         return anchors.versions(of(id));
     }

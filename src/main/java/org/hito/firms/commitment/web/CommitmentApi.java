@@ -1,5 +1,6 @@
 package org.hito.firms.commitment.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.firms.commitment.Commitments;
 import org.hito.firms.commitment.FollowedCommitment;
@@ -22,8 +23,8 @@ class CommitmentApi {
         this.commitments = commitments;
     }
 
-    /** By the name of who made them. */
     @GetMapping("/api/initiatives/{id}/commitments")
+    @Operation(summary = "List the commitments made to an initiative")
     PageOf<FollowedCommitment> all(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -32,6 +33,7 @@ class CommitmentApi {
     }
 
     @GetMapping("/api/commitments/{id}")
+    @Operation(summary = "Read a commitment")
     FollowedCommitment one(@PathVariable String id) {
         return commitments.get(of(id));
     }

@@ -1,5 +1,6 @@
 package org.hito.firms.deal.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.firms.deal.AgreedContact;
 import org.hito.firms.deal.Deal;
@@ -33,8 +34,8 @@ class EncounterApi {
         this.results = results;
     }
 
-    /** The one that begins last first. */
     @GetMapping("/api/initiatives/{id}/encounters")
+    @Operation(summary = "List the business encounters of an initiative, latest first")
     PageOf<Encounter> all(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -42,8 +43,10 @@ class EncounterApi {
         return PageOf.of(encounters.of(Ids.ofInitiative(id)), after, PageLimit.of(limit), Encounter::id);
     }
 
-    /** What all of them brought, {@code by} YEAR, ENCOUNTER or FIRM. */
     @GetMapping("/api/initiatives/{id}/encounters/results")
+    @Operation(
+            summary = "Summarise the results of an initiative's encounters",
+            description = "`by` is YEAR, ENCOUNTER or FIRM.")
     PageOf<EncounterResults.Row> results(@PathVariable String id, @RequestParam(required = false) @Nullable String by) {
         return new PageOf<>(results.of(Ids.ofInitiative(id), by(by)), null);
     }
@@ -54,24 +57,25 @@ class EncounterApi {
     }
 
     @GetMapping("/api/encounters/{id}")
+    @Operation(summary = "Read a business encounter")
     Encounter one(@PathVariable String id) {
         return encounters.get(of(id));
     }
 
-    /** Who should meet whom, and in which turn. */
     @GetMapping("/api/encounters/{id}/meetings")
+    @Operation(summary = "List the planned meetings of an encounter")
     PageOf<Meeting> meetings(@PathVariable String id) {
         return new PageOf<>(encounters.meetings(encounters.get(of(id)).id()), null);
     }
 
-    /** In the order in which they were told. */
     @GetMapping("/api/encounters/{id}/contacts")
+    @Operation(summary = "List the contacts agreed at an encounter")
     PageOf<AgreedContact> contacts(@PathVariable String id) {
         return new PageOf<>(deals.contacts(of(id)), null);
     }
 
-    /** Newest first. */
     @GetMapping("/api/encounters/{id}/deals")
+    @Operation(summary = "List the sales that resulted from an encounter")
     PageOf<Deal> deals(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,

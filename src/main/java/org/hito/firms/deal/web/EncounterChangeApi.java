@@ -1,5 +1,6 @@
 package org.hito.firms.deal.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.firms.encounter.EncounterChange;
 import org.hito.firms.encounter.EncounterChanges;
 import org.hito.firms.encounter.Encounters;
@@ -19,8 +20,8 @@ class EncounterChangeApi {
         this.changes = changes;
     }
 
-    /** How the encounter, its contacts and its deals stood before, the last change first. */
     @GetMapping("/api/encounters/{id}/changes")
+    @Operation(summary = "List the changes to an encounter, its contacts and its sales")
     PageOf<EncounterChange> changes(@PathVariable String id) {
         return new PageOf<>(changes.of(encounters.get(EncounterApi.of(id)).id()), null);
     }

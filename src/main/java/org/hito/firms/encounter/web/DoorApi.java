@@ -1,5 +1,6 @@
 package org.hito.firms.encounter.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.firms.encounter.Encounters;
 import org.hito.firms.encounter.MarkGuests;
@@ -20,8 +21,8 @@ class DoorApi {
         this.encounters = encounters;
     }
 
-    /** By name. */
     @GetMapping
+    @Operation(summary = "List the guests of an encounter by name")
     MarkGuests.Guests all(@PathVariable String id) {
         return new MarkGuests.Guests(encounters.guests(encounters.get(of(id)).id()));
     }

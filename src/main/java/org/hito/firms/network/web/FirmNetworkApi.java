@@ -1,5 +1,6 @@
 package org.hito.firms.network.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.firms.network.FirmNetwork;
 import org.hito.firms.network.FirmNetworks;
@@ -22,8 +23,8 @@ class FirmNetworkApi {
         this.networks = networks;
     }
 
-    /** Newest first. */
     @GetMapping("/api/initiatives/{id}/networks")
+    @Operation(summary = "List the firm networks of an initiative, newest first")
     PageOf<FirmNetwork> all(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -32,6 +33,7 @@ class FirmNetworkApi {
     }
 
     @GetMapping("/api/networks/{id}")
+    @Operation(summary = "Read a firm network")
     FirmNetwork one(@PathVariable String id) {
         return networks.get(of(id));
     }

@@ -1,5 +1,6 @@
 package org.hito.firms.overview.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import org.hito.firms.leaving.LeavingFirms;
 import org.hito.firms.leaving.LeavingFirms.LeavingFirm;
@@ -27,14 +28,14 @@ class FirmQuestionApi {
         this.leaving = leaving;
     }
 
-    /** Firms that are likely to leave, with the reasons in words. */
     @GetMapping("/leaving")
+    @Operation(summary = "List the firms that are likely to leave an initiative, with reasons")
     All<LeavingFirm> leaving(@PathVariable String id) {
         return new All<>(leaving.of(Ids.ofInitiative(id)));
     }
 
-    /** What firms were asked and have not answered; without {@code contact} somebody calls. */
     @GetMapping("/questions")
+    @Operation(summary = "List unanswered questions to firms")
     All<FirmQuestion> open(@PathVariable String id) {
         return new All<>(questions.open(Ids.ofInitiative(id)));
     }

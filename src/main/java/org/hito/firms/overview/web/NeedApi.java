@@ -1,5 +1,6 @@
 package org.hito.firms.overview.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.Needs;
@@ -24,8 +25,8 @@ class NeedApi {
         this.needs = needs;
     }
 
-    /** Newest first. */
     @GetMapping("/api/initiatives/{id}/needs")
+    @Operation(summary = "List the needs of an initiative's firms, newest first")
     PageOf<Need> all(
             @PathVariable String id,
             @ParameterObject @ModelAttribute AskedNeeds asked,
@@ -35,6 +36,7 @@ class NeedApi {
     }
 
     @GetMapping("/api/needs/{id}")
+    @Operation(summary = "Read a firm's need")
     Need one(@PathVariable String id) {
         return needs.get(of(id));
     }

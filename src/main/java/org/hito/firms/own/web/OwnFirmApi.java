@@ -51,7 +51,7 @@ class OwnFirmApi {
     }
 
     @GetMapping
-    @Operation(summary = "The firm for which one signs in; for everybody else there is none")
+    @Operation(summary = "Read your own firm", description = "For firm accounts.")
     OwnFirmJson own() {
         Organisation organisation = firm.get();
         return new OwnFirmJson(

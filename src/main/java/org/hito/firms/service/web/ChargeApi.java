@@ -1,5 +1,6 @@
 package org.hito.firms.service.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.Optional;
 import java.util.Set;
 import org.hito.firms.service.ChargeList;
@@ -28,8 +29,8 @@ class ChargeApi {
         this.views = views;
     }
 
-    /** Of the initiatives that the caller sees, what is to be paid first comes first; {@code status=OVERDUE} tells what is late. */
     @GetMapping
+    @Operation(summary = "List charges by due date")
     PageOf<ChargeJson> list(
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(required = false) @Nullable String firm,
@@ -50,8 +51,8 @@ class ChargeApi {
                         .map(ChargeJson::of);
     }
 
-    /** @param id that of the delivery */
     @GetMapping("/{id}")
+    @Operation(summary = "Read a charge for a service", description = "A charge has the id of its service delivery.")
     ChargeJson charge(@PathVariable String id) {
         return views.view(views.seen(id));
     }

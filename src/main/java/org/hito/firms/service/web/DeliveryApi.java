@@ -1,5 +1,6 @@
 package org.hito.firms.service.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -79,8 +80,8 @@ class DeliveryApi {
         }
     }
 
-    /** Of the initiatives that the caller sees, the newest first. */
     @GetMapping("/service-deliveries")
+    @Operation(summary = "List service deliveries, newest first")
     PageOf<DeliveryJson> deliveries(
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(required = false) @Nullable String service,
@@ -106,8 +107,8 @@ class DeliveryApi {
                         .map(DeliveryJson::of);
     }
 
-    /** Services that a firm was given by the initiatives that the caller sees, the newest first. */
     @GetMapping("/actors/{id}/deliveries")
+    @Operation(summary = "List the services that a firm received, newest first")
     PageOf<DeliveryJson> ofFirm(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -118,12 +119,13 @@ class DeliveryApi {
     }
 
     @GetMapping("/service-deliveries/{id}")
+    @Operation(summary = "Read a service delivery")
     DeliveryJson delivery(@PathVariable String id) {
         return DeliveryJson.of(services.delivery(Ids.of(id, "problem.delivery-not-found")));
     }
 
-    /** What councils were asked to allow, the newest first. */
     @GetMapping("/service-overrides")
+    @Operation(summary = "List requests to repeat a free service, newest first")
     PageOf<OverrideJson> overrides(
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(required = false) @Nullable String after,
@@ -136,6 +138,7 @@ class DeliveryApi {
     }
 
     @GetMapping("/service-overrides/{id}")
+    @Operation(summary = "Read a request to repeat a free service")
     OverrideJson override(@PathVariable String id) {
         return OverrideJson.of(services.override(Ids.of(id, "problem.override-not-found")));
     }

@@ -1,5 +1,6 @@
 package org.hito.firms.service.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.UUID;
@@ -77,8 +78,8 @@ class ServiceApi {
         }
     }
 
-    /** Of the initiatives that the caller sees, by name. */
     @GetMapping
+    @Operation(summary = "List the service catalogue by name")
     PageOf<ServiceJson> list(
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(defaultValue = "") String line,
@@ -96,6 +97,7 @@ class ServiceApi {
     }
 
     @GetMapping("/{id}")
+    @Operation(summary = "Read a service")
     ServiceJson service(@PathVariable String id) {
         return ServiceJson.of(services.get(Ids.of(id, NOT_FOUND)));
     }

@@ -1,5 +1,6 @@
 package org.hito.identity.community.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.io.IOException;
 import java.util.List;
 import org.hito.command.NotACommand;
@@ -33,19 +34,22 @@ class CommunityApi {
     record CommunitySettingsJson(List<Community.Settled> settings, List<Community.SettingDecided> changes) {}
 
     @GetMapping
+    @Operation(summary = "Read the community's settings and their history")
     CommunitySettingsJson show() {
         return new CommunitySettingsJson(community.settled(), community.changes());
     }
 
-    /** What is still to do until the first council has met; nothing afterwards. */
     @GetMapping("/first-steps")
+    @Operation(
+            summary = "List the setup steps of a new community",
+            description = "The list is empty after the first council has met.")
     List<FirstSteps.FirstStepStanding> firstSteps() {
         return steps.standing();
     }
 
-    /** Takes a PNG, JPEG or GIF as the logo. */
     @PostMapping(path = "/logo", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @NotACommand(NotACommand.Reason.UPLOAD)
+    @Operation(summary = "Upload the community's logo as PNG, JPEG or GIF")
     Community.Settled logo(@RequestParam MultipartFile file) throws IOException {
         return logos.choose(file.getBytes());
     }

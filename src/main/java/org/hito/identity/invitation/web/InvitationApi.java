@@ -1,5 +1,6 @@
 package org.hito.identity.invitation.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.NotACommand;
@@ -39,15 +40,16 @@ class InvitationApi {
     record TakenUp(UUID id, String username) {}
 
     @GetMapping
+    @Operation(summary = "List invitations")
     PageOf<Invitation> list(@RequestParam @Nullable String after, @RequestParam @Nullable Integer limit) {
         return invitations.page(after, PageLimit.of(limit));
     }
 
-    /** By whoever has the link; it works once. */
     @PostMapping("/taken-up")
     @NotACommand(NotACommand.Reason.SECRET_LINK)
     @ResponseStatus(HttpStatus.CREATED)
     @OpenToFirms
+    @Operation(summary = "Accept an invitation with its one-time token")
     TakenUp take(@RequestBody TakingUp sent) {
         PersonView person = taking.byPassword(
                 Objects.requireNonNullElse(sent.token, ""), Objects.requireNonNullElse(sent.password, ""));

@@ -38,9 +38,8 @@ class InvitationListApi {
     @PostMapping(consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @NotACommand(NotACommand.Reason.UPLOAD)
     @Operation(
-            summary =
-                    "Reads a spreadsheet and says line by line what is wrong in it; nobody is invited yet. The list that"
-                            + " one brought before is forgotten")
+            summary = "Upload and validate a spreadsheet of people to invite",
+            description = "Nobody is invited yet. The upload replaces your previous list.")
     ResponseEntity<PeopleList> bring(
             @RequestParam MultipartFile file,
             @Parameter(
@@ -57,7 +56,9 @@ class InvitationListApi {
     }
 
     @GetMapping("/{id}")
-    @Operation(summary = "The caller's latest list, until it is sent or expires")
+    @Operation(
+            summary = "Read your uploaded list of people to invite",
+            description = "The list is available until it is sent or expires.")
     PeopleList read(@PathVariable UUID id) {
         return lists.read(lists.open(id));
     }

@@ -1,5 +1,6 @@
 package org.hito.identity.provider.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.provider.MyAccounts;
@@ -20,6 +21,7 @@ class MyAccountsApi {
     }
 
     @GetMapping
+    @Operation(summary = "List your linked accounts at identity providers")
     List<MyAccounts.MyAccount> accounts() {
         return accounts.mine();
     }

@@ -1,5 +1,6 @@
 package org.hito.identity.provider.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import org.hito.identity.provider.Newcomers;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -18,6 +19,7 @@ class NewcomersApi {
     }
 
     @GetMapping
+    @Operation(summary = "List people who signed in at an identity provider and have no account")
     List<Newcomers.Newcomer> newcomers() {
         return newcomers.all();
     }

@@ -1,5 +1,6 @@
 package org.hito.operation.agreement.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.operation.agreement.AgreementView;
 import org.hito.operation.agreement.ReadAgreement;
 import org.hito.platform.Ids;
@@ -20,6 +21,7 @@ class AgreementApi {
     }
 
     @GetMapping
+    @Operation(summary = "Read the agreement of an initiative with its signatures")
     AgreementView agreement(@PathVariable String id) {
         return read.of(Ids.ofInitiative(id));
     }

@@ -1,5 +1,6 @@
 package org.hito.operation.continuity.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import org.hito.operation.continuity.PrepareEnds;
 import org.hito.platform.Ids;
@@ -23,6 +24,7 @@ class ContinuityApi {
     record ContinuityJson(List<PrepareEnds.Line> items) {}
 
     @GetMapping
+    @Operation(summary = "List an initiative's sources of support and their end dates")
     ContinuityJson all(@PathVariable String id) {
         return new ContinuityJson(ends.lines(Ids.ofInitiative(id)));
     }

@@ -1,5 +1,6 @@
 package org.hito.operation.founding.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.operation.founding.FoundingView;
 import org.hito.operation.founding.ReadFoundings;
 import org.hito.platform.Ids;
@@ -20,6 +21,7 @@ class FoundingApi {
     }
 
     @GetMapping
+    @Operation(summary = "Read the progress of an initiative's founding tasks")
     FoundingView founding(@PathVariable String id) {
         return read.of(Ids.ofInitiative(id));
     }

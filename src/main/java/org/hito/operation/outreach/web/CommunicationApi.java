@@ -1,5 +1,6 @@
 package org.hito.operation.outreach.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
@@ -47,8 +48,8 @@ class CommunicationApi {
         }
     }
 
-    /** The latest first. */
     @GetMapping
+    @Operation(summary = "List the communications of an initiative, newest first")
     PageOf<CommunicationJson> list(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -58,8 +59,8 @@ class CommunicationApi {
                 .map(CommunicationJson::of);
     }
 
-    /** What the plan of communication asks for next, one for each audience, the earliest first. */
     @GetMapping("/planned")
+    @Operation(summary = "List the next planned communication for each audience")
     List<PlannedCommunication> planned(@PathVariable String id) {
         return communications.planned(Ids.ofInitiative(id));
     }

@@ -1,5 +1,6 @@
 package org.hito.operation.representation.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.UUID;
 import org.hito.operation.representation.ReadRepresentations;
@@ -23,8 +24,8 @@ class RepresentationApi {
         this.read = read;
     }
 
-    /** Newest first, each as it stands. */
     @GetMapping("/api/initiatives/{id}/representation")
+    @Operation(summary = "List the matters that an initiative raised with governments")
     PageOf<Representation> all(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -33,12 +34,13 @@ class RepresentationApi {
     }
 
     @GetMapping("/api/representations/{id}")
+    @Operation(summary = "Read a matter raised with a government")
     Representation one(@PathVariable String id) {
         return read.versions(of(id)).get(0);
     }
 
-    /** Everything that was recorded of it, the last version first. */
     @GetMapping("/api/representations/{id}/versions")
+    @Operation(summary = "List the versions of a matter raised with a government")
     List<Representation> versions(@PathVariable String id) {
         return read.versions(of(id));
     }

@@ -1,5 +1,6 @@
 package org.hito.operation.year.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -60,8 +61,8 @@ class YearApi {
         binder.registerCustomEditor(int.class, new YearNumber());
     }
 
-    /** Newest first. */
     @GetMapping
+    @Operation(summary = "List the operating years of an initiative, newest first")
     PageOf<YearJson> all(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -72,21 +73,21 @@ class YearApi {
         return page.map(it -> YearJson.of(it, plans.getOrDefault(it.id(), List.of()), calendar));
     }
 
-    /** With what was reported and evaluated. */
     @GetMapping("/{year}")
+    @Operation(summary = "Read an operating year with its plan, reports and evaluation")
     YearView one(@PathVariable String id, @PathVariable int year) {
         return read.of(years.of(Ids.ofInitiative(id), year));
     }
 
-    /** As a body got it. */
     @GetMapping("/{year}/papers/{number}")
+    @Operation(summary = "Read a document of an operating year as it was submitted")
     VisibleYears.Frozen paper(@PathVariable String id, @PathVariable int year, @PathVariable int number) {
         return years.paper(Ids.ofInitiative(id), year, number);
     }
 
-    /** What the same body would move; changes nothing. */
     @PostMapping("/{year}/actions/{action}/preview")
     @NotACommand(NotACommand.Reason.READ_ONLY)
+    @Operation(summary = "Preview how a progress report would change the plan's dates")
     ActionPreview preview(
             @PathVariable String id,
             @PathVariable int year,

@@ -32,8 +32,8 @@ class ContactApi {
 
     @GetMapping("/api/actors/{id}/contacts")
     @Operation(
-            summary =
-                    "People of the organisation with their consent, oldest first; without those who withdrew it by name")
+            summary = "List an organisation's contacts with their consent, oldest first",
+            description = "The names of contacts who withdrew their consent are hidden.")
     PageOf<ContactJson.Told> list(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -43,18 +43,19 @@ class ContactApi {
     }
 
     @GetMapping("/api/actors/{id}/earlier-contacts")
-    @Operation(summary = "People whom a form named before anybody was asked for consent, as they stand there")
+    @Operation(summary = "List the people whom forms named before consent was collected")
     EraseEarlierContacts.Earlier earlier(@PathVariable String id) {
         return new EraseEarlierContacts.Earlier(contacts.earlier(organisation(id)));
     }
 
     @GetMapping("/api/contacts/{id}")
+    @Operation(summary = "Read a contact person")
     ContactJson.Told contact(@PathVariable String id) {
         return json.view(contacts.get(of(id)));
     }
 
     @GetMapping("/api/contacts/{id}/erasure")
-    @Operation(summary = "What would be erased of the person, and what stays")
+    @Operation(summary = "Preview which of a contact's data an erasure would remove")
     Erasure.Outlook look(@PathVariable String id) {
         return erase.look(of(id));
     }

@@ -30,7 +30,7 @@ class EnrolmentApi {
     }
 
     @GetMapping("/api/initiatives/{id}/enrolments")
-    @Operation(summary = "Firms that were proposed for an initiative, newest first, with what became of it")
+    @Operation(summary = "List the enrolments of an initiative, newest first")
     PageOf<EnrolmentView> list(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -39,7 +39,7 @@ class EnrolmentApi {
     }
 
     @GetMapping("/api/actors/{id}/enrolments")
-    @Operation(summary = "Initiatives for which a firm was proposed, of those that the caller sees, newest first")
+    @Operation(summary = "List the enrolments of a firm, newest first")
     PageOf<EnrolmentView> ofFirm(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -53,6 +53,7 @@ class EnrolmentApi {
     }
 
     @GetMapping("/api/enrolments/{id}")
+    @Operation(summary = "Read an enrolment")
     EnrolmentView enrolment(@PathVariable String id) {
         return views.view(enrolments.visible(of(id)));
     }

@@ -1,5 +1,6 @@
 package org.hito.organisation.funding.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.organisation.funding.ContributionList;
@@ -32,8 +33,10 @@ class ContributionApi {
         this.organisations = organisations;
     }
 
-    /** Of the initiatives that the caller sees, the newest first; withdrawn ones only by {@code status=WITHDRAWN}. */
     @GetMapping("/contributions")
+    @Operation(
+            summary = "List contributions, newest first",
+            description = "Withdrawn contributions are listed only with `status=WITHDRAWN`.")
     PageOf<ContributionJson> list(
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(required = false) @Nullable String project,
@@ -58,8 +61,8 @@ class ContributionApi {
                 rows);
     }
 
-    /** What an organisation gives to the initiatives that the caller sees, the newest first. */
     @GetMapping("/actors/{id}/contributions")
+    @Operation(summary = "List the contributions of an organisation, newest first")
     PageOf<ContributionJson> ofActor(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -73,6 +76,7 @@ class ContributionApi {
     }
 
     @GetMapping("/contributions/{id}")
+    @Operation(summary = "Read a contribution")
     ContributionJson contribution(@PathVariable String id) {
         return views.view(views.seen(id));
     }

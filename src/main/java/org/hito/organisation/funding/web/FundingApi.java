@@ -1,5 +1,6 @@
 package org.hito.organisation.funding.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.UUID;
 import org.hito.initiative.InitiativeAccess;
@@ -45,6 +46,7 @@ class FundingApi {
             List<ServiceIncome.Earned> services) {}
 
     @GetMapping("/api/initiatives/{id}/funding")
+    @Operation(summary = "Read the funding of an initiative")
     FundingJson funding(@PathVariable String id) {
         UUID initiative = access.visible(Ids.ofInitiative(id)).id();
         Funding it = funding.of(initiative);

@@ -21,7 +21,7 @@ class MergeApi {
     }
 
     @GetMapping("/duplicates")
-    @Operation(summary = "Pairs of organisations that may be one, the likest first")
+    @Operation(summary = "List possible duplicate organisations, most similar first")
     Pairs duplicates() {
         return new Pairs(duplicates.all());
     }

@@ -30,9 +30,8 @@ class ActorApi {
 
     @GetMapping
     @Operation(
-            summary =
-                    "Organisations by name. q are words of the name or the beginning of the tax id; municipality as it is"
-                            + " written, initiative one in which they take part")
+            summary = "List organisations by name",
+            description = "`q` matches words of the name or the start of the tax id. `initiative` selects the participants of that initiative.")
     PageOf<ActorJson> list(
             @ParameterObject @ModelAttribute AskedActors asked,
             @RequestParam(required = false) @Nullable String after,
@@ -41,6 +40,7 @@ class ActorApi {
     }
 
     @GetMapping("/{id}")
+    @Operation(summary = "Read an organisation")
     ActorJson actor(@PathVariable String id) {
         return views.view(organisations.get(Ids.of(id, "problem.actor-not-found")));
     }

@@ -1,5 +1,6 @@
 package org.hito.organisation.overview.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -142,6 +143,7 @@ class ActorPages {
 
     @GetMapping("/api/initiatives/{id}/actors")
     @ResponseBody
+    @Operation(summary = "List the organisations that take part in an initiative")
     Register data(@PathVariable String id) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         List<RegisteredActor> actors = register.of(initiative.id());

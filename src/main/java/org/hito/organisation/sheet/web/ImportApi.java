@@ -48,8 +48,8 @@ class ImportApi {
     @NotACommand(NotACommand.Reason.UPLOAD)
     @PostMapping(consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @Operation(
-            summary = "Reads a spreadsheet and says line by line what is wrong in it; nothing is registered yet. A file"
-                    + " that was read before and not confirmed is forgotten")
+            summary = "Upload and validate a spreadsheet of organisations",
+            description = "Nothing is registered yet. The upload replaces your previous unconfirmed file.")
     ResponseEntity<ImportJson.Read> preview(
             @RequestParam MultipartFile file,
             @Parameter(description = "Of all lines, where no column of the file tells it")
@@ -71,7 +71,7 @@ class ImportApi {
     }
 
     @GetMapping("/{id}")
-    @Operation(summary = "One's own file with the lines that are wrong")
+    @Operation(summary = "Read your uploaded file of organisations with its invalid rows")
     ImportJson.Read read(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -81,7 +81,9 @@ class ImportApi {
     }
 
     @GetMapping("/{id}/similar")
-    @Operation(summary = "Good lines with nearly the name of an organisation of the register or of another line")
+    @Operation(
+            summary = "List the imported rows that may be duplicates",
+            description = "These rows are valid, but their names resemble a registered organisation or another row.")
     PageOf<ImportJson.Line> similar(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -92,9 +94,8 @@ class ImportApi {
 
     @GetMapping("/{id}/corrections")
     @Operation(
-            summary =
-                    "Lines that say something else of a registered organisation than the register, field by field; they are"
-                            + " among the wrong ones, since they register nobody")
+            summary = "List the imported rows that differ from the register",
+            description = "Shows the differences by field. These rows count as invalid, because they add no organisation.")
     PageOf<FileCorrections.Corrected> corrections(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,

@@ -39,7 +39,7 @@ class SheetDownloads {
 
     @GetMapping({"/actors.csv", "/api/actors.csv"})
     @ExpensiveExport
-    @Operation(summary = "The register as CSV in UTF-8, in words that an import understands; filtered like the list")
+    @Operation(summary = "Export organisations as a CSV file that can be imported again")
     void csv(@ParameterObject @ModelAttribute AskedActors asked, Locale locale, HttpServletResponse response)
             throws IOException {
         write(SheetFormat.CSV, asked, locale, response);
@@ -47,7 +47,7 @@ class SheetDownloads {
 
     @GetMapping({"/actors.xlsx", "/api/actors.xlsx"})
     @ExpensiveExport
-    @Operation(summary = "The register as a workbook, in words that an import understands; filtered like the list")
+    @Operation(summary = "Export organisations as a workbook that can be imported again")
     void xlsx(@ParameterObject @ModelAttribute AskedActors asked, Locale locale, HttpServletResponse response)
             throws IOException {
         write(SheetFormat.XLSX, asked, locale, response);
@@ -55,14 +55,14 @@ class SheetDownloads {
 
     @TodayOnly
     @GetMapping({"/actors/imports/template.csv", "/api/actor-imports/template.csv"})
-    @Operation(summary = "The columns that an import understands, as CSV")
+    @Operation(summary = "Download the CSV template for importing organisations")
     void csvTemplate(Locale locale, HttpServletResponse response) throws IOException {
         template(SheetFormat.CSV, locale, response);
     }
 
     @TodayOnly
     @GetMapping({"/actors/imports/template.xlsx", "/api/actor-imports/template.xlsx"})
-    @Operation(summary = "The columns that an import understands, and on a second sheet the words for their cells")
+    @Operation(summary = "Download the workbook template for importing organisations")
     void xlsxTemplate(Locale locale, HttpServletResponse response) throws IOException {
         template(SheetFormat.XLSX, locale, response);
     }
@@ -70,9 +70,8 @@ class SheetDownloads {
     @TodayOnly
     @GetMapping({"/actors/imports/{id}/to-mend.xlsx", "/api/actor-imports/{id}/to-mend.xlsx"})
     @Operation(
-            summary =
-                    "The wrong lines of one's own file as a workbook: wrong cells are coloured, and the last column says how to"
-                            + " mend them. It is brought again as it is")
+            summary = "Download the invalid rows of an import as a workbook",
+            description = "Invalid cells are coloured, and the last column says how to fix them. Upload the corrected workbook again.")
     void toMend(@PathVariable String id, Locale locale, HttpServletResponse response) throws IOException {
         byte[] content = toMend.of(imports.get(Ids.of(id, "problem.actor-import-not-found")), locale);
         begun(SheetFormat.XLSX, "to-mend", response).write(content);

@@ -1,5 +1,6 @@
 package org.hito.project.group.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
@@ -24,6 +25,7 @@ class GroupApi {
     }
 
     @GetMapping
+    @Operation(summary = "List the working groups of an initiative")
     PageOf<GroupView> list(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,

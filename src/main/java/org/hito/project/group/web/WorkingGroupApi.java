@@ -1,5 +1,6 @@
 package org.hito.project.group.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.project.group.web.GroupViews.GroupView;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -18,6 +19,7 @@ class WorkingGroupApi {
     }
 
     @GetMapping
+    @Operation(summary = "Read a working group")
     GroupView group(@PathVariable String id) {
         return groups.of(id);
     }

@@ -1,5 +1,6 @@
 package org.hito.project.money.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -78,6 +79,7 @@ class SpendingApi implements ApiView<Spending, SpendingApi.SpendingJson> {
     }
 
     @GetMapping
+    @Operation(summary = "List the expenses of a project")
     PageOf<SpendingJson> list(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,

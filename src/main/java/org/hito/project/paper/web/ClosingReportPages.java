@@ -1,5 +1,6 @@
 package org.hito.project.paper.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.platform.Ids;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -18,6 +19,7 @@ class ClosingReportPages {
     }
 
     @GetMapping({"/projects/{id}/report.pdf", "/api/projects/{id}/report.pdf"})
+    @Operation(summary = "Download the closing report of a project")
     ResponseEntity<byte[]> print(@PathVariable String id) {
         return ResponseEntity.ok()
                 .header("Content-Disposition", "attachment; filename=\"project-report.pdf\"")

@@ -1,5 +1,6 @@
 package org.hito.project.paper.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -22,6 +23,7 @@ class ProjectDocumentApi {
     }
 
     @GetMapping("/api/projects/{id}/documents")
+    @Operation(summary = "List the documents of a project")
     PageOf<ProjectPaper> list(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,

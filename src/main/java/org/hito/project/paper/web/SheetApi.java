@@ -1,5 +1,6 @@
 package org.hito.project.paper.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.platform.Ids;
 import org.hito.project.paper.ReadSheet;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -17,6 +18,7 @@ class SheetApi {
     }
 
     @GetMapping("/api/projects/{id}/sheets/{number}")
+    @Operation(summary = "Read a project sheet as it was submitted")
     ReadSheet.Sheet sheet(@PathVariable String id, @PathVariable int number) {
         return read.of(Ids.of(id, "problem.project-not-found"), number);
     }

@@ -1,5 +1,6 @@
 package org.hito.project.proposal.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -27,6 +28,7 @@ class ProjectApi {
     }
 
     @GetMapping("/api/projects")
+    @Operation(summary = "List projects")
     PageOf<ProjectSummary> list(
             AskedProjects asked,
             @RequestParam(required = false) @Nullable String after,
@@ -36,6 +38,7 @@ class ProjectApi {
     }
 
     @GetMapping("/api/projects/{id}")
+    @Operation(summary = "Read a project")
     ProjectView project(@PathVariable String id) {
         return read.of(Ids.of(id, "problem.project-not-found"));
     }

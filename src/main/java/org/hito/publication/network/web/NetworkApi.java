@@ -1,5 +1,6 @@
 package org.hito.publication.network.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.util.UUID;
 import org.hito.command.ApiView;
@@ -41,6 +42,7 @@ class NetworkApi implements ApiView<Neighbour, NetworkApi.CommunityJson> {
     }
 
     @GetMapping
+    @Operation(summary = "List the other communities that this one follows")
     PageOf<CommunityJson> list(
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {

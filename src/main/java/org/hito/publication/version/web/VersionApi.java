@@ -1,5 +1,6 @@
 package org.hito.publication.version.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.util.List;
 import org.hito.command.ApiView;
@@ -47,8 +48,8 @@ class VersionApi implements ApiView<PageVersion, VersionApi.PublicationJson> {
             @Nullable String remark,
             List<String> may) {}
 
-    /** Newest first. */
     @GetMapping
+    @Operation(summary = "List the versions of an initiative's public page, newest first")
     PageOf<PublicationJson> list(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -59,6 +60,7 @@ class VersionApi implements ApiView<PageVersion, VersionApi.PublicationJson> {
     }
 
     @GetMapping("/{number}")
+    @Operation(summary = "Read a version of an initiative's public page")
     PublicationJson version(@PathVariable String id, @PathVariable String number) {
         return view(versions.of(Ids.ofInitiative(id), VersionPages.number(number)));
     }

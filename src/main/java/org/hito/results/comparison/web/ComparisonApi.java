@@ -1,5 +1,6 @@
 package org.hito.results.comparison.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.List;
 import java.util.UUID;
 import org.hito.platform.Ids;
@@ -46,8 +47,10 @@ class ComparisonApi {
      */
     record ComparisonJson(List<Integer> years, @Nullable Integer year, List<ComparedJson> indicators) {}
 
-    /** Of the newest year with values, unless another is asked for. */
     @GetMapping("/api/initiatives/{id}/comparison")
+    @Operation(
+            summary = "Compare the results of participating firms with those of other firms",
+            description = "The default is the latest year that has values.")
     ComparisonJson of(@PathVariable String id, @RequestParam(required = false) @Nullable Integer year) {
         UUID initiative = Ids.ofInitiative(id);
         List<Integer> years = compare.years(initiative);

@@ -1,5 +1,6 @@
 package org.hito.results.design.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
@@ -41,14 +42,15 @@ class DesignApi {
     }
 
     @GetMapping
+    @Operation(summary = "Read the current evaluation design of an initiative")
     DesignJson last(@PathVariable String id) {
         return designs.last(access.visible(Ids.ofInitiative(id)).id())
                 .map(DesignJson::of)
                 .orElseThrow(() -> new NotFound("problem.evaluation-design-missing"));
     }
 
-    /** Everything that was written, the last version first. */
     @GetMapping("/versions")
+    @Operation(summary = "List the versions of an evaluation design, newest first")
     List<DesignJson> versions(@PathVariable String id) {
         return designs.versions(access.visible(Ids.ofInitiative(id)).id()).stream()
                 .map(DesignJson::of)

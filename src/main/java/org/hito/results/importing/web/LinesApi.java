@@ -1,6 +1,7 @@
 package org.hito.results.importing.web;
 
 import io.swagger.v3.oas.annotations.Hidden;
+import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -105,6 +106,7 @@ class LinesApi {
 
     @PostMapping(path = "/file", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @NotACommand(NotACommand.Reason.UPLOAD)
+    @Operation(summary = "Preview the measurements in a spreadsheet")
     LookedAt file(
             @PathVariable String id,
             @RequestParam MultipartFile file,
@@ -125,6 +127,7 @@ class LinesApi {
 
     @PostMapping("/preview")
     @NotACommand(NotACommand.Reason.READ_ONLY)
+    @Operation(summary = "Preview the measurements in pasted text")
     LookedAt look(
             @PathVariable String id,
             @RequestBody RecordValidLines.SentText sent,

@@ -1,5 +1,6 @@
 package org.hito.results.reading.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
@@ -67,8 +68,8 @@ class IndicatorApi implements ApiView<Indicator, IndicatorJson> {
             List<String> evidence,
             @Nullable String by) {}
 
-    /** Those of the initiative itself first, then those of the cluster, each by name. */
     @GetMapping("/api/initiatives/{id}/indicators")
+    @Operation(summary = "List the indicators of an initiative")
     PageOf<IndicatorJson> list(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
@@ -82,12 +83,13 @@ class IndicatorApi implements ApiView<Indicator, IndicatorJson> {
     }
 
     @GetMapping("/api/indicators/{id}")
+    @Operation(summary = "Read an indicator")
     IndicatorJson indicator(@PathVariable String id) {
         return view(seen(id));
     }
 
-    /** Oldest first. */
     @GetMapping("/api/indicators/{id}/measurements")
+    @Operation(summary = "List the measurements of an indicator, oldest first")
     PageOf<MeasurementJson> measurements(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,

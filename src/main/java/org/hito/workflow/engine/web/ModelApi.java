@@ -1,5 +1,6 @@
 package org.hito.workflow.engine.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.hito.platform.NotFound;
@@ -27,6 +28,7 @@ class ModelApi {
 
     @Timeless
     @GetMapping({"/api/models/{definitionId}", "/models/{definitionId}"})
+    @Operation(summary = "Download a process model as BPMN XML")
     ResponseEntity<String> xml(
             @PathVariable String definitionId,
             @RequestParam(required = false) @Nullable Integer version,

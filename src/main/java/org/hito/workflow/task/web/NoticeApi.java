@@ -1,5 +1,6 @@
 package org.hito.workflow.task.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.time.OffsetDateTime;
 import java.util.UUID;
 import org.hito.platform.CommunityCalendar;
@@ -35,8 +36,8 @@ class NoticeApi {
         this.calendar = calendar;
     }
 
-    /** Newest first; those that were dismissed are gone. */
     @GetMapping
+    @Operation(summary = "List the notices in your inbox, newest first")
     PageOf<NoticeJson> mine(@RequestParam(required = false) @Nullable Integer limit) {
         return new PageOf<>(
                 notices.mine(PageLimit.of(limit)).stream().map(this::json).toList(), null);

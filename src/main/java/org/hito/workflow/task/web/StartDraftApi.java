@@ -1,5 +1,6 @@
 package org.hito.workflow.task.web;
 
+import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.command.NotACommand;
 import org.hito.command.SentForm;
@@ -36,6 +37,7 @@ class StartDraftApi {
 
     @Timeless
     @GetMapping
+    @Operation(summary = "Read your draft of a form")
     StartDrafts.Draft read(
             @PathVariable String formId,
             @RequestParam(required = false) @Nullable UUID initiative,
@@ -47,6 +49,7 @@ class StartDraftApi {
 
     @PutMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
+    @Operation(summary = "Save a draft of a form that has no task")
     void keep(
             @PathVariable String formId,
             @RequestParam(required = false) @Nullable UUID initiative,
@@ -59,6 +62,7 @@ class StartDraftApi {
 
     @DeleteMapping
     @ResponseStatus(HttpStatus.NO_CONTENT)
+    @Operation(summary = "Delete your draft of a form")
     void drop(
             @PathVariable String formId,
             @RequestParam(required = false) @Nullable UUID initiative,

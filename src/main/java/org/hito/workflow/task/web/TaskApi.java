@@ -70,6 +70,7 @@ class TaskApi {
     }
 
     @GetMapping("/api/tasks")
+    @Operation(summary = "List your tasks")
     PageOf<TaskView> list(
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(required = false) @Nullable String scope,
@@ -83,11 +84,13 @@ class TaskApi {
     }
 
     @GetMapping("/api/tasks/{id}")
+    @Operation(summary = "Read a task")
     TaskView task(@PathVariable String id) {
         return tasks.view(id);
     }
 
     @GetMapping("/api/tasks/{id}/form")
+    @Operation(summary = "Get the schema and initial values of a task's form")
     FormView form(@PathVariable String id) {
         return FormView.of(handle.form(id));
     }
@@ -102,12 +105,14 @@ class TaskApi {
     }
 
     @PostMapping("/api/tasks/{id}/claim")
+    @Operation(summary = "Claim a task")
     TaskView claim(@PathVariable String id) {
         handle.claim(id);
         return tasks.view(id);
     }
 
     @PostMapping("/api/tasks/{id}/unclaim")
+    @Operation(summary = "Release a claimed task")
     TaskView giveBack(@PathVariable String id) {
         handle.giveBack(id);
         return tasks.view(id);
@@ -116,11 +121,13 @@ class TaskApi {
     @PutMapping("/api/tasks/{id}/draft")
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     @ResponseStatus(HttpStatus.NO_CONTENT)
+    @Operation(summary = "Save a draft of a task's form")
     void draft(@PathVariable String id, @RequestBody SentForm sent) {
         handle.draft(id, data(id, sent));
     }
 
     @PostMapping("/api/tasks/{id}/complete")
+    @Operation(summary = "Complete a task with the data of its form")
     Map<String, Boolean> complete(
             @PathVariable String id,
             @RequestBody SentForm sent,
@@ -142,6 +149,7 @@ class TaskApi {
 
     @Timeless
     @GetMapping("/api/forms/{formId}")
+    @Operation(summary = "Get the schema and initial values of a form that has no task")
     FormView startForm(
             @PathVariable String formId,
             @RequestParam(required = false) @Nullable UUID initiative,
