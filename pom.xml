@@ -565,6 +565,22 @@
             </configuration>
           </execution>
           <execution>
+            <id>test-clients</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${skip.npm}</skip>
+              <target>
+                <exec executable="${node.executable}" dir="src/main/frontend" failonerror="true">
+                  <arg value="build.mjs"/>
+                  <arg value="--clients"/>
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <id>lint</id>
             <phase>verify</phase>
             <goals>
