@@ -1,14 +1,12 @@
 package org.hito.publication.network;
 
+import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
+import java.net.UnknownHostException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import org.hito.platform.network.GuardedHttp;
+import org.hito.platform.network.PrivateAddressException;
 import org.hito.publication.open.PublicCommunity;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
@@ -20,21 +18,18 @@ import tools.jackson.databind.json.JsonMapper;
 class AskCommunity {
 
     private static final long MOST = 1_000_000;
-    private static final Duration LONGEST = Duration.ofSeconds(10);
     private static final int OK = 200;
 
-    private final PublicAddresses addresses;
+    private final GuardedHttp http;
     private final CommunityShape shape;
 
-    AskCommunity(PublicAddresses addresses, CommunityShape shape) {
-        this.addresses = addresses;
+    AskCommunity(GuardedHttp http, CommunityShape shape) {
+        this.http = http;
         this.shape = shape;
     }
 
     ToldByCommunity at(String address) {
-        URI uri = URI.create(address);
-        addresses.mustBePublic(uri);
-        byte[] body = fetched(uri);
+        byte[] body = fetched(URI.create(address));
         try {
             JsonNode data = JsonMapper.shared().readTree(body);
             if (!shape.faults(data).isEmpty()) {
@@ -46,31 +41,21 @@ class AskCommunity {
         }
     }
 
-    private static byte[] fetched(URI uri) {
-        HttpClient client = HttpClient.newBuilder()
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(LONGEST)
-                .build();
-        HttpRequest request = HttpRequest.newBuilder(uri)
-                .timeout(LONGEST)
-                .header("Accept", "application/json")
-                .build();
-        CompletableFuture<HttpResponse<byte[]>> answer = client.sendAsync(request, info -> new LimitedBody(MOST));
+    private byte[] fetched(URI uri) {
+        HttpRequest request =
+                HttpRequest.newBuilder(uri).header("Accept", "application/json").build();
         try {
-            HttpResponse<byte[]> response = answer.get(LONGEST.toSeconds(), TimeUnit.SECONDS);
+            HttpResponse<byte[]> response = http.send(request, info -> new LimitedBody(MOST));
             if (response.statusCode() != OK) {
                 throw new Unreadable("status");
             }
             return response.body();
-        } catch (ExecutionException failed) {
+        } catch (PrivateAddressException blocked) {
+            throw new Unreadable("private");
+        } catch (UnknownHostException unknown) {
+            throw new Unreadable("unknown");
+        } catch (IOException failed) {
             throw failed.getCause() instanceof Unreadable known ? known : new Unreadable("silent");
-        } catch (TimeoutException late) {
-            answer.cancel(true);
-            throw new Unreadable("silent");
-        } catch (InterruptedException stopped) {
-            answer.cancel(true);
-            Thread.currentThread().interrupt();
-            throw new Unreadable("silent");
         }
     }
 }

@@ -30,7 +30,6 @@ public class Neighbours {
     private static final Duration A_MOMENT = Duration.ofSeconds(10);
 
     private final NeighbourTable table;
-    private final PublicAddresses addresses;
     private final AskCommunity ask;
     private final People people;
     private final Trail trail;
@@ -39,14 +38,12 @@ public class Neighbours {
 
     Neighbours(
             NeighbourTable table,
-            PublicAddresses addresses,
             AskCommunity ask,
             People people,
             Trail trail,
             TransactionTemplate transaction,
             Clock clock) {
         this.table = table;
-        this.addresses = addresses;
         this.ask = ask;
         this.people = people;
         this.trail = trail;
@@ -70,7 +67,7 @@ public class Neighbours {
     /** Names another community and reads it at once. */
     public Neighbour name(@Nullable String typed) {
         UUID by = people.current().id();
-        String address = addresses.data(typed);
+        String address = CommunityAddress.data(typed);
         UUID id = UUID.randomUUID();
         transaction.executeWithoutResult(status -> {
             if (table.all().size() >= MOST) {

@@ -7,7 +7,6 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +19,8 @@ import org.hito.identity.People;
 import org.hito.platform.BadInput;
 import org.hito.platform.MovableClock;
 import org.hito.platform.NotAllowed;
+import org.hito.platform.network.AddressGuard;
+import org.hito.platform.network.GuardedHttp;
 import org.hito.publication.open.CommunityTotals;
 import org.hito.publication.open.PublicCommunity;
 import org.hito.testing.Community;
@@ -90,8 +91,8 @@ class NeighboursTest {
             exchange.close();
         });
         server.start();
-        PublicAddresses any = new PublicAddresses(true);
-        neighbours = new Neighbours(table, any, new AskCommunity(any, shape), people, trail, transaction, clock);
+        GuardedHttp any = new GuardedHttp(new AddressGuard(true));
+        neighbours = new Neighbours(table, new AskCommunity(any, shape), people, trail, transaction, clock);
         admin = community.person("admin", "ADMINISTRATOR");
     }
 
@@ -164,44 +165,15 @@ class NeighboursTest {
                         director,
                         () -> runner.run(AddCommunity.class, Target.NONE, new AddCommunity.SentCommunity(address()))))
                 .isInstanceOf(NotAllowed.class);
-        PublicAddresses addresses = new PublicAddresses(false);
         for (String wrong : List.of(
                 "", "cluster", "ftp://a.ejemplo.org", "http://u:p@a.ejemplo.org", "http://a.ejemplo.org/?x=1")) {
-            assertThatThrownBy(() -> addresses.data(wrong)).as(wrong).isInstanceOf(BadInput.class);
+            assertThatThrownBy(() -> CommunityAddress.data(wrong)).as(wrong).isInstanceOf(BadInput.class);
         }
         for (String same : List.of(
                 "HTTPS://A.ejemplo.org",
                 "https://a.ejemplo.org/public/",
                 "https://a.ejemplo.org/public/community.json")) {
-            assertThat(addresses.data(same)).isEqualTo("https://a.ejemplo.org/public/community.json");
-        }
-    }
-
-    /** Numbers are looked at here; nobody is asked. */
-    @Test
-    void innerNetworksAreKnownByTheirNumbers() throws UnknownHostException {
-        for (String inner : List.of(
-                "127.0.0.1",
-                "0.0.0.0",
-                "10.1.2.3",
-                "172.16.0.1",
-                "192.168.1.1",
-                "169.254.1.1",
-                "100.64.0.1",
-                "198.18.0.1",
-                "::1",
-                "fe80::1",
-                "fd00::1",
-                "64:ff9b::a01:203",
-                "2002:a01:203::1")) {
-            assertThat(PublicAddresses.isPrivate(InetAddress.getByName(inner)))
-                    .as(inner)
-                    .isTrue();
-        }
-        for (String outer : List.of("203.0.113.7", "2001:db8::7")) {
-            assertThat(PublicAddresses.isPrivate(InetAddress.getByName(outer)))
-                    .as(outer)
-                    .isFalse();
+            assertThat(CommunityAddress.data(same)).isEqualTo("https://a.ejemplo.org/public/community.json");
         }
     }
 

@@ -1,0 +1,69 @@
+package org.hito.platform.network;
+
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** An HTTP client for untrusted servers. It checks the address before each request, follows no redirects and has a deadline. */
+@Component
+public class GuardedHttp {
+
+    /** Covers the whole exchange, so a server cannot extend it by answering slowly. */
+    public static final Duration DEADLINE = Duration.ofSeconds(10);
+
+    /** Java 17 reuses idle connections for 20 minutes, long after firewalls have dropped them. A new client has none. */
+    private static final Duration CLIENT_LIFETIME = Duration.ofMinutes(2);
+
+    private final AddressGuard guard;
+    private @Nullable HttpClient client;
+    private long clientCreated;
+
+    public GuardedHttp(AddressGuard guard) {
+        this.guard = guard;
+    }
+
+    /**
+     * @throws PrivateAddressException if the address is not allowed
+     * @throws HttpTimeoutException if the deadline passes
+     * @throws IOException for any other failure. An unchecked exception of the body handler is its cause.
+     */
+    public <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body) throws IOException {
+        // The client then gets the checked addresses from the JVM's DNS cache.
+        guard.check(request.uri().getHost());
+        CompletableFuture<HttpResponse<T>> response = client().sendAsync(request, body);
+        try {
+            return response.get(DEADLINE.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof IOException cause ? cause : new IOException(failed.getCause());
+        } catch (TimeoutException late) {
+            response.cancel(true);
+            throw new HttpTimeoutException("No response within " + DEADLINE);
+        } catch (InterruptedException stopped) {
+            response.cancel(true);
+            Thread.currentThread().interrupt();
+            throw new IOException(stopped);
+        }
+    }
+
+    private synchronized HttpClient client() {
+        if (client == null || System.nanoTime() - clientCreated > CLIENT_LIFETIME.toNanos()) {
+            client = HttpClient.newBuilder()
+                    // Some servers reject a POST that offers an upgrade to HTTP/2.
+                    .version(HttpClient.Version.HTTP_1_1)
+                    .followRedirects(HttpClient.Redirect.NEVER)
+                    .connectTimeout(DEADLINE)
+                    .build();
+            clientCreated = System.nanoTime();
+        }
+        return client;
+    }
+}
