@@ -1,5 +1,7 @@
 package org.hito.audit;
 
+import java.util.Collection;
+import java.util.Set;
 import java.security.SecureRandom;
 import java.sql.Timestamp;
 import java.util.ArrayList;
@@ -38,6 +40,9 @@ class ChainWriter {
             WITH entries AS (
               INSERT INTO audit_entry (stream, seq, at, actor_kind, actor, event, leaf, prev, hash)
               SELECT * FROM unnest(?::text[], ?::bigint[], ?::timestamptz[], ?::text[], ?::uuid[], ?::text[], ?::text[], ?::bytea[], ?::bytea[])
+              RETURNING stream, seq, event
+            ), queued AS (
+              INSERT INTO audit_outbox (stream, seq) SELECT stream, seq FROM entries WHERE event = ANY (?::text[])
             ), data AS (
               INSERT INTO audit_value (stream, seq, salt, data)
               SELECT * FROM unnest(?::text[], ?::bigint[], ?::bytea[], ?::text[])
@@ -53,10 +58,16 @@ class ChainWriter {
     private final KeptKey key;
     private final OwnRuns runs = new OwnRuns();
     private final SecureRandom random = new SecureRandom();
+    private volatile Set<String> queuedEvents = Set.of();
 
     ChainWriter(JdbcTemplate jdbc, KeptKey key) {
         this.jdbc = jdbc;
         this.key = key;
+    }
+
+    /** Sets the events whose entries also go into the {@link AuditOutbox}. */
+    void queue(Collection<String> events) {
+        queuedEvents = Set.copyOf(events);
     }
 
     /** Answers how far the streams go once this has been committed. */
@@ -178,6 +189,7 @@ class ChainWriter {
                 rows.stream().map(Row::leaf).toArray(String[]::new),
                 rows.stream().map(Row::prev).toArray(byte[][]::new),
                 rows.stream().map(Row::hash).toArray(byte[][]::new),
+                rows.stream().map(it -> it.pending.entry().event()).filter(queuedEvents::contains).toArray(String[]::new),
                 streams,
                 seqs,
                 rows.stream().map(Row::salts).toArray(byte[][]::new),

@@ -2,6 +2,7 @@ package org.hito.initiative;
 
 import static org.hito.audit.record.ReadRule.READERS;
 
+import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import org.hito.audit.LoggedReads;
 import org.hito.audit.record.PageContent;
@@ -30,10 +31,16 @@ class InitiativeRecords implements RecordDeclaration, LoggedReads {
                 .readableBy(READERS)
                 .notSearchable("Finder adds initiatives to the results from InitiativeList")
                 .events("initiative.described", "initiative.registered", "initiative.registration-corrected")
+                .with(initiativeEvents())
                 .ownedBy("id")
                 .page("/initiatives/{id}")
                 .linkedBy("initiative", 190, access::visible)
                 .shownOn(PageContent.initiative("/initiatives/{id}/direction", "initiative"))
                 .shownOn(PageContent.list("/initiatives", "initiative")));
+    }
+
+    private static PublishedEvents initiativeEvents() {
+        return PublishedEvents.of("initiative", "/initiatives/{initiative}")
+                .on("registered", "initiative.registered");
     }
 }

@@ -7,6 +7,7 @@ import static org.hito.audit.record.ReadRule.TEAM;
 import static org.hito.audit.record.ReadRule.UNLESS_RECUSED;
 import static org.hito.audit.record.RetentionClass.DECISIONS;
 
+import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -139,6 +140,7 @@ class ConditionRecords implements RecordDeclaration, LoggedReads {
                         "council.condition-waived-by-body",
                         "council.condition-waived",
                         "council.condition-waiver-asked")
+                .with(conditionEvents())
                 .processes(TEAM, "condition-follow-up")
                 .retainedAs(DECISIONS)
                 .ownedBy("(SELECT initiative FROM council_item WHERE id = it.item)")
@@ -182,6 +184,15 @@ class ConditionRecords implements RecordDeclaration, LoggedReads {
                                 """,
                         "condition"))
                 .comparedBy(this::comparisons));
+    }
+
+    private PublishedEvents conditionEvents() {
+        return PublishedEvents.of("condition", "/conditions/{condition}", "condition")
+                .on("set", "council.condition-set")
+                .on("met", "council.condition-met", "council.condition-met-late")
+                .on("waived", "council.condition-waived", "council.condition-waived-by-body")
+                .on("lapsed", "council.condition-lapsed")
+                .visibleIf("council_condition", conditions::searchCondition);
     }
 
     private List<Comparison> comparisons() {

@@ -9,6 +9,8 @@ import static org.hito.audit.record.ReadRule.AUDITORS;
 import static org.hito.audit.record.ReadRule.READERS;
 import static org.hito.audit.record.RetentionClass.DECISIONS;
 
+import org.hito.council.item.ReaderScope;
+import org.hito.audit.record.PublishedEvents;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -143,11 +145,13 @@ class CouncilRecords implements RecordDeclaration, LoggedReads {
     private final TrailedRows rows;
     private final RoundList roundList;
     private final RoundAccess access;
+    private final ReaderScope readers;
 
-    CouncilRecords(TrailedRows rows, RoundList roundList, RoundAccess access) {
+    CouncilRecords(TrailedRows rows, RoundList roundList, RoundAccess access, ReaderScope readers) {
         this.rows = rows;
         this.roundList = roundList;
         this.access = access;
+        this.readers = readers;
     }
 
     @Override
@@ -211,6 +215,7 @@ class CouncilRecords implements RecordDeclaration, LoggedReads {
                                 "council.round-without-quorum",
                                 "council.secret-vote-asked",
                                 "council.secret-votes-unreadable")
+                .with(voteEvents())
                         .events(AUDITORS, "council.decisions-exported")
                         .processes(READERS, "council-approval")
                         .retainedAs(DECISIONS)
@@ -232,6 +237,17 @@ class CouncilRecords implements RecordDeclaration, LoggedReads {
                         .shownOn(PageContent.known("/bodies/{id}", ROUNDS_OF_BODY, "resolution"))
                         .shownOn(PageContent.known("/bodies/{id}/members", ROUNDS_OF_BODY, "ballot", "recusal"))
                         .comparedBy(this::comparisons));
+    }
+
+    private PublishedEvents voteEvents() {
+        return PublishedEvents.of("vote", "/rounds/{round}", "round")
+                .on("opened", "council.round-opened")
+                .on("closed", "council.round-closed")
+                .on("undecided", "council.round-lapsed", "council.round-without-quorum", "council.round-adjourned", "council.round-withdrawn", "council.question-taken-back")
+                .visibleIf("council_round", scope -> {
+                    scope.bind(readers::bind);
+                    return "(SELECT %s FROM council_item i WHERE i.id = it.item)".formatted(ReaderScope.over("it.id", ""));
+                });
     }
 
     /** An entry that names only an item links to the item's latest round. */

@@ -7,6 +7,7 @@ import static org.hito.audit.Comparison.UNTOLD;
 import static org.hito.audit.record.ReadRule.READERS;
 import static org.hito.audit.record.RetentionClass.DECISIONS;
 
+import org.hito.audit.record.PublishedEvents;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -124,6 +125,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                         "council.session-remarked",
                         "council.session-represented",
                         "council.usual-agenda-kept")
+                .with(sessionEvents())
                 .processes(READERS, "council-session")
                 .retainedAs(DECISIONS)
                 .page("/sessions/{id}")
@@ -137,6 +139,15 @@ class CouncilSessionRecords implements RecordDeclaration {
                         "ballot",
                         "resolution"))
                 .comparedBy(this::comparisons));
+    }
+
+    private PublishedEvents sessionEvents() {
+        return PublishedEvents.of("session", "/sessions/{session}", "session")
+                .on("convened", "council.session-convened")
+                .on("moved", "council.session-moved", RELOCATED)
+                .on("cancelled", "council.session-cancelled")
+                .on("closed", "council.session-closed")
+                .visibleIf("council_session", access::searchCondition);
     }
 
     private List<Comparison> comparisons() {

@@ -8,6 +8,7 @@ import static org.hito.audit.Comparison.STATUS;
 import static org.hito.audit.record.ReadRule.READERS;
 import static org.hito.audit.record.RetentionClass.DECISIONS;
 
+import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -83,6 +84,7 @@ class MinutesRecords implements RecordDeclaration {
                         "council.minutes-signed",
                         "council.minutes-worded",
                         "council.vote-told")
+                .with(minutesEvents())
                 .retainedAs(DECISIONS)
                 .page("/minutes/{id}")
                 .titledByNameOf("council_body", "body")
@@ -91,6 +93,13 @@ class MinutesRecords implements RecordDeclaration {
                 .shownOn(PageContent.known(
                         "/bodies/{id}", "SELECT '/minutes/' || id FROM council_minutes WHERE body = :id", "minutes"))
                 .comparedBy(this::comparisons));
+    }
+
+    private PublishedEvents minutesEvents() {
+        return PublishedEvents.of("minutes", "/minutes/{minutes}", "minutes")
+                .on("approved", "council.minutes-approved")
+                .on("signed", "council.minutes-closed")
+                .visibleIf("council_minutes", minutesList::searchCondition);
     }
 
     private List<Comparison> comparisons() {

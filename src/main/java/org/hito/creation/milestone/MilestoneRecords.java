@@ -7,6 +7,8 @@ import static org.hito.audit.Comparison.UNTOLD;
 import static org.hito.audit.record.ReadRule.READERS;
 import static org.hito.audit.record.RetentionClass.DECISIONS;
 
+import org.hito.council.rule.Outcome;
+import org.hito.audit.record.PublishedEvents;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +71,7 @@ class MilestoneRecords implements RecordDeclaration {
                         "initiative.milestone-reopened",
                         "initiative.milestone-submitted",
                         "initiative.remarks-answered")
+                .with(milestoneEvents())
                 .processes(READERS, "milestone-reopening")
                 .retainedAs(
                         DECISIONS,
@@ -79,6 +82,15 @@ class MilestoneRecords implements RecordDeclaration {
                 .shownOn(PageContent.initiative("/initiatives/{id}/plan", "milestone"))
                 .shownOn(PageContent.list("/initiatives", "milestone"))
                 .comparedBy(this::comparisons));
+    }
+
+    private static PublishedEvents milestoneEvents() {
+        return PublishedEvents.of("milestone", "/initiatives/{initiative}", "milestone")
+                .on("submitted", "initiative.milestone-submitted")
+                .onValue("approved", "initiative.milestone-decided", "outcome", Outcome.APPROVED, Outcome.APPROVED_WITH_CONDITIONS)
+                .onValue("returned", "initiative.milestone-decided", "outcome", Outcome.RETURNED)
+                .onValue("rejected", "initiative.milestone-decided", "outcome", Outcome.REJECTED)
+                .on("reopened", "initiative.milestone-reopened");
     }
 
     private List<Comparison> comparisons() {

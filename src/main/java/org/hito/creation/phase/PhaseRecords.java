@@ -6,6 +6,7 @@ import static org.hito.audit.Comparison.STATUS;
 import static org.hito.audit.Comparison.UNTOLD;
 import static org.hito.audit.record.ReadRule.READERS;
 
+import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,6 +64,8 @@ class PhaseRecords implements RecordDeclaration {
                         "initiative.replanned",
                         "initiative.resumed",
                         "initiative.withdrawn")
+                .with(initiativeEvents())
+                .with(phaseEvents())
                 .processes(
                         READERS,
                         "initiative-lifecycle",
@@ -71,6 +74,20 @@ class PhaseRecords implements RecordDeclaration {
                         "phase-structuring",
                         "phase-implementation")
                 .comparedBy(this::comparisons));
+    }
+
+    private static PublishedEvents initiativeEvents() {
+        return PublishedEvents.of("initiative", "/initiatives/{initiative}")
+                .on("launched", "initiative.launched")
+                .on("paused", "initiative.held")
+                .on("resumed", "initiative.resumed")
+                .on("withdrawn", "initiative.withdrawn")
+                .on("closed", "initiative.closed");
+    }
+
+    private static PublishedEvents phaseEvents() {
+        return PublishedEvents.of("phase", "/initiatives/{initiative}", "phase")
+                .on("started", "initiative.phase-entered");
     }
 
     private List<Comparison> comparisons() {

@@ -3,6 +3,7 @@ package org.hito.operation.year;
 import static org.hito.audit.Comparison.STATUS;
 import static org.hito.audit.record.ReadRule.READERS;
 
+import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import java.util.Set;
 import org.hito.audit.AuditStream;
@@ -72,9 +73,18 @@ class YearRecords implements RecordDeclaration {
                         "operation.year-decided",
                         "operation.year-ended",
                         PERIODS_CHANGED)
+                .with(yearEvents())
                 .processes(READERS, "operating-year")
                 .otherLinks(YearRecords::links)
                 .comparedBy(this::comparisons));
+    }
+
+    private static PublishedEvents yearEvents() {
+        return PublishedEvents.of("year", "/initiatives/{initiative}/years/{year}", "year")
+                .on("started", "operation.year-begun")
+                .on("decided", "operation.year-decided")
+                .on("closed", "operation.year-closed")
+                .visibleToTeam();
     }
 
     private static List<Link> links(HistoryEntry entry) {

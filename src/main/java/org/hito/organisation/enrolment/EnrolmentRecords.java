@@ -5,6 +5,7 @@ import static org.hito.audit.Comparison.STATUS;
 import static org.hito.audit.Comparison.UNTOLD;
 import static org.hito.audit.record.ReadRule.READERS;
 
+import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,6 +93,7 @@ class EnrolmentRecords implements RecordDeclaration {
                         "actor.firm-not-eligible",
                         "actor.firm-to-decide",
                         "actor.identity-declared")
+                .with(enrolmentEvents())
                 .processes(READERS, "firm-enrolment")
                 .ownedBy("initiative")
                 .referencesOrganisation("organisation")
@@ -104,6 +106,13 @@ class EnrolmentRecords implements RecordDeclaration {
                         "SELECT '/actors/' || organisation FROM enrolment WHERE initiative = :id",
                         "organisation"))
                 .comparedBy(this::comparisons));
+    }
+
+    private static PublishedEvents enrolmentEvents() {
+        return PublishedEvents.of("enrolment", "/enrolments/{enrolment}", "enrolment")
+                .on("admitted", "actor.firm-admitted", "actor.firm-enrolled")
+                .on("ended", "actor.firm-left", "actor.firm-left-closed")
+                .visibleToTeam();
     }
 
     private List<Comparison> comparisons() {

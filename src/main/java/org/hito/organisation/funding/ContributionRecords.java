@@ -8,6 +8,7 @@ import static org.hito.audit.Comparison.STATUS;
 import static org.hito.audit.record.ReadRule.READERS;
 import static org.hito.audit.record.RetentionClass.MONEY;
 
+import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import java.util.Set;
 import org.hito.audit.Comparison;
@@ -80,6 +81,7 @@ class ContributionRecords implements RecordDeclaration {
                                 "actor.contribution-spending-refused",
                                 "actor.contribution-spent",
                                 "actor.contribution-withdrawn")
+                .with(contributionEvents())
                         .retainedAs(MONEY)
                         .ownedBy("initiative")
                         .referencesOrganisation("organisation")
@@ -113,6 +115,16 @@ class ContributionRecords implements RecordDeclaration {
                                 "organisation"))
                         .comparedBy(this::comparisons),
                 RecordType.withoutTable("resource-plan").readableBy(READERS).events("actor.resources-needed"));
+    }
+
+    private static PublishedEvents contributionEvents() {
+        return PublishedEvents.of("contribution", "/contributions/{contribution}", "contribution")
+                .on("pledged", "actor.contribution-recorded")
+                .on("changed", "actor.contribution-changed")
+                .on("received", "actor.contribution-received")
+                .on("expense-recorded", "actor.contribution-spent")
+                .on("withdrawn", "actor.contribution-withdrawn", "actor.contribution-dropped")
+                .visibleToTeam();
     }
 
     private List<Comparison> comparisons() {

@@ -3,6 +3,7 @@ package org.hito.organisation.register;
 import static org.hito.audit.Comparison.UNTOLD;
 import static org.hito.audit.record.ReadRule.READERS;
 
+import org.hito.audit.record.PublishedEvents;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,7 @@ class OrganisationRecords implements RecordDeclaration {
                                 "actor.organisation-changed",
                                 "actor.organisation-registered",
                                 "actor.register-exported")
+                .with(organisationEvents())
                         .keepsOrganisation("merged_into", "organisation_identity.organisation")
                         .page("/actors/{id}")
                         .linkedBy("organisation", 170, organisations::get)
@@ -71,6 +73,14 @@ class OrganisationRecords implements RecordDeclaration {
                         .ownedBy("initiative")
                         .referencesOrganisation("organisation")
                         .listedOn("/initiatives/{id}/actors"));
+    }
+
+    private PublishedEvents organisationEvents() {
+        return PublishedEvents.of("organisation", "/actors/{organisation}", "organisation", "merged")
+                .on("registered", "actor.organisation-registered")
+                .on("changed", "actor.organisation-changed")
+                .on("merged", "actor.organisations-merged")
+                .visibleIf(scope -> String.valueOf(organisations.mayRead()));
     }
 
     private List<Comparison> comparisons() {

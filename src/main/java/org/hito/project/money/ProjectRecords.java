@@ -11,6 +11,7 @@ import static org.hito.audit.record.ReadRule.READERS;
 import static org.hito.audit.record.RetentionClass.DECISIONS;
 import static org.hito.audit.record.RetentionClass.MONEY;
 
+import org.hito.audit.record.PublishedEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +123,7 @@ class ProjectRecords implements RecordDeclaration {
                 RecordType.of("gate", "project_decision")
                         .readableBy(READERS)
                         .events("project.gate-decided", "project.gate-passed-on")
+                .with(gateEvents())
                         .processes(READERS, "project-gate")
                         .retainedAs(DECISIONS),
                 RecordType.of("spending", "project_spending")
@@ -142,6 +144,7 @@ class ProjectRecords implements RecordDeclaration {
                                 "project.money-spent",
                                 "project.money-stopped",
                                 "project.spending-refused")
+                .with(expenseEvents())
                         .retainedAs(MONEY)
                         .files(
                                 PageFiles.places(
@@ -181,6 +184,7 @@ class ProjectRecords implements RecordDeclaration {
                                 "project.stop-less",
                                 "project.stop-over",
                                 "project.taken-up")
+                .with(projectEvents())
                         .processes(READERS, "project-gating", "project-stage")
                         .ownedBy("initiative")
                         .page("/projects/{id}")
@@ -196,6 +200,29 @@ class ProjectRecords implements RecordDeclaration {
                                 "budget",
                                 "spending"))
                         .comparedBy(this::comparisons));
+    }
+
+    private PublishedEvents gateEvents() {
+        return PublishedEvents.of("gate", "/projects/{project}", "project", "gate")
+                .onValue("passed", "project.gate-decided", "decision", GateOutcome.GO)
+                .onValue("paused", "project.gate-decided", "decision", GateOutcome.HOLD)
+                .onValue("returned", "project.gate-decided", "decision", GateOutcome.RECYCLE)
+                .onValue("rejected", "project.gate-decided", "decision", GateOutcome.KILL)
+                .visibleIf(scope -> access.searchCondition(scope, PublishedEvents.RECORD));
+    }
+
+    private static PublishedEvents expenseEvents() {
+        return PublishedEvents.of("project", "/projects/{project}", "project")
+                .on("expense-recorded", "project.money-spent")
+                .visibleToTeam();
+    }
+
+    private PublishedEvents projectEvents() {
+        return PublishedEvents.of("project", "/projects/{project}", "project")
+                .on("proposed", "project.proposed")
+                .on("progress-reported", "project.progress-reported")
+                .on("results-reported", "project.results-reported")
+                .visibleIf(scope -> access.searchCondition(scope, PublishedEvents.RECORD));
     }
 
     private List<Comparison> comparisons() {

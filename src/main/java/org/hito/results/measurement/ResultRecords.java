@@ -5,6 +5,7 @@ import static org.hito.audit.Comparison.STATUS;
 import static org.hito.audit.Comparison.UNTOLD;
 import static org.hito.audit.record.ReadRule.READERS;
 
+import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import java.util.Set;
 import org.hito.audit.Comparison;
@@ -76,6 +77,7 @@ class ResultRecords implements RecordDeclaration {
                         "results.measurement-corrected",
                         "results.starting-point-frozen",
                         "results.targets-added")
+                .with(indicatorEvents())
                 .processes(READERS, "indicator-measurement")
                 .ownedBy("initiative")
                 .referencesOrganisation("results_firm_value.organisation")
@@ -87,6 +89,12 @@ class ResultRecords implements RecordDeclaration {
                 .evidence(FILES)
                 .shownOn(PageContent.initiative("/initiatives/{id}/results", INDICATOR, MEASUREMENT))
                 .comparedBy(this::comparisons));
+    }
+
+    private static PublishedEvents indicatorEvents() {
+        return PublishedEvents.of("indicator", "/indicators/{indicator}", "indicator=id")
+                .on("defined", "results.indicator-defined")
+                .on("measured", "results.measured", "results.measurement-corrected");
     }
 
     private List<Comparison> comparisons() {

@@ -3,6 +3,7 @@ package org.hito.workflow.task;
 import static org.hito.audit.record.ReadRule.FORM;
 import static org.hito.audit.record.ReadRule.READERS;
 
+import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import org.hito.audit.AuditStream;
 import org.hito.audit.TrailEntry;
@@ -33,11 +34,19 @@ class TaskRecords implements RecordDeclaration {
                 RecordType.of("task", "inbox_task")
                         .readableBy(READERS)
                         .events("task.claimed", "task.created", "task.given-back", REASSIGNED, FELL_BACK, REMINDED)
+                .with(taskEvents())
                         .events(FORM, "task.submitted")
                         .address("/tasks/{id}")
                         .files(PageFiles.onPage("/tasks/{task}", FILES)
                                 .ofInitiative("SELECT initiative FROM inbox_task WHERE id = :task")),
                 RecordType.withoutTable("process-history").events("audit.earlier-steps-recorded"));
+    }
+
+    private static PublishedEvents taskEvents() {
+        return PublishedEvents.of("task", "/tasks/{task}", "task")
+                .on("created", "task.created")
+                .on("completed", "task.submitted")
+                .visibleToTeam();
     }
 
     static TrailEntry entry(TaskRow task, String event) {

@@ -27,6 +27,8 @@ final class CopiedTrail {
     static final List<String> TABLES = List.of(
             "audit_entry",
             "audit_value",
+            "audit_outbox",
+            "integration_event",
             "audit_stream",
             "audit_commit",
             "audit_checkpoint",

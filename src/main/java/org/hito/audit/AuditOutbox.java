@@ -1,0 +1,49 @@
+package org.hito.audit;
+
+import java.util.Collection;
+import java.util.List;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/**
+ * A queue of committed audit entries for the event feed. The statement that appends an entry also queues it, so the queue costs a
+ * transaction no further round trip.
+ */
+@Component
+public class AuditOutbox {
+
+    private final ChainWriter writer;
+    private final History history;
+    private final JdbcClient jdbc;
+
+    AuditOutbox(ChainWriter writer, History history, JdbcClient jdbc) {
+        this.writer = writer;
+        this.history = history;
+        this.jdbc = jdbc;
+    }
+
+    /** Queues the entries of these events from now on. */
+    public void subscribe(Collection<String> events) {
+        writer.queue(events);
+    }
+
+    public boolean isEmpty() {
+        return jdbc.sql("SELECT min(id) IS NULL FROM audit_outbox")
+                .query(Boolean.class)
+                .single();
+    }
+
+    /** Removes the oldest entries in the caller's transaction, and returns them in the order in which they were written. */
+    public List<HistoryEntry> take(int limit) {
+        return jdbc.sql(
+                        """
+                        WITH taken AS (
+                          DELETE FROM audit_outbox WHERE id IN (SELECT id FROM audit_outbox ORDER BY id LIMIT ?) RETURNING *)
+                        %s JOIN taken USING (stream, seq) ORDER BY taken.id
+                        """
+                                .formatted(History.ENTRIES))
+                .param(limit)
+                .query((row, n) -> history.entry(row))
+                .list();
+    }
+}

@@ -1,0 +1,43 @@
+package org.hito.integration.event;
+
+import java.util.List;
+import java.util.Locale;
+import org.hito.audit.record.PublishedEvents;
+import org.hito.audit.record.PublishedEvents.Source;
+import org.hito.audit.record.RecordTypes;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+
+/** The event types that the record types declare. */
+@Component
+public class EventTypes {
+
+    private final RecordTypes types;
+    private final MessageSource texts;
+
+    EventTypes(RecordTypes types, MessageSource texts) {
+        this.types = types;
+        this.texts = texts;
+    }
+
+    /** In alphabetical order. */
+    public List<String> names() {
+        return types.all(PublishedEvents.class).stream()
+                .flatMap(it -> it.sources().stream())
+                .map(Source::type)
+                .sorted()
+                .toList();
+    }
+
+    /** A short phrase such as "Milestone approved". */
+    public String label(String type, Locale locale) {
+        return texts.getMessage(type.replaceFirst("^hito", "event"), null, locale);
+    }
+
+    /** Whether a type matches a full name, or a prefix with a star such as {@code hito.milestone.*}. */
+    public static boolean matches(String pattern, String type) {
+        return pattern.endsWith("*")
+                ? type.startsWith(pattern.substring(0, pattern.length() - 1))
+                : type.equals(pattern);
+    }
+}
