@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param form null if the value could not be read
  * @param replaced the stored value for the same day, or null
  * @param outlier whether the value is far outside its series
+ * @param superseded whether it is stored but has been replaced, so that it must not be recorded again
  */
 public record CheckedValue(
         SheetValue read,
@@ -24,6 +25,7 @@ public record CheckedValue(
         @Nullable BigDecimal replaced,
         Outcome outcome,
         boolean outlier,
+        boolean superseded,
         List<FieldError> errors) {
 
     public enum Outcome {
@@ -54,10 +56,10 @@ public record CheckedValue(
     }
 
     CheckedValue with(Outcome other, List<FieldError> reasons) {
-        return new CheckedValue(read, firm, form, replaced, other, outlier, reasons);
+        return new CheckedValue(read, firm, form, replaced, other, outlier, superseded, reasons);
     }
 
     CheckedValue asOutlier() {
-        return new CheckedValue(read, firm, form, replaced, outcome, true, errors);
+        return new CheckedValue(read, firm, form, replaced, outcome, true, superseded, errors);
     }
 }

@@ -1,5 +1,6 @@
 package org.hito.results.importing;
 
+import java.util.Set;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -53,6 +54,7 @@ class MeasurementCheck {
         MeasurementTable table = schema.read(mapping.sheet());
         FirmLookup firms = new FirmLookup(table.values(), register);
         Map<UUID, List<Measurement>> stored = measurements.ofInitiative(initiative);
+        Set<UUID> current = stored.values().stream().flatMap(List::stream).map(Measurement::id).collect(Collectors.toSet());
         // The takeout also lists the measurements that were replaced. They must not come back.
         Stream<Measurement> known = mapping.sheet().sheet().header().contains("recorded_at")
                 ? measurements.history(initiative).stream()
@@ -62,7 +64,7 @@ class MeasurementCheck {
         Findings findings = new Findings();
         List<CheckedValue> values = SeriesCheck.of(
                 table.values().stream()
-                        .map(it -> check(it, firms.find(it.cell()), schema.indicators(), bySlot))
+                        .map(it -> check(it, firms.find(it.cell()), schema.indicators(), bySlot, current))
                         .toList(),
                 stored,
                 findings);
@@ -79,10 +81,10 @@ class MeasurementCheck {
     }
 
     private CheckedValue check(
-            SheetValue read, @Nullable Organisation firm, IndicatorNames names, Map<Slot, List<Measurement>> stored) {
+            SheetValue read, @Nullable Organisation firm, IndicatorNames names, Map<Slot, List<Measurement>> stored, Set<UUID> current) {
         List<FieldError> errors = cellErrors(read, firm, names);
         if (!errors.isEmpty()) {
-            return new CheckedValue(read, firm, null, null, CheckedValue.Outcome.INVALID, false, errors);
+            return new CheckedValue(read, firm, null, null, CheckedValue.Outcome.INVALID, false, false, errors);
         }
         Indicator indicator = Objects.requireNonNull(read.indicator());
         String source = read.cell().source();
@@ -101,11 +103,11 @@ class MeasurementCheck {
                 .toList();
         if (!equal.isEmpty()) {
             return new CheckedValue(
-                    read, firm, form, running(indicator, equal), CheckedValue.Outcome.UNCHANGED, false, List.of());
+                    read, firm, form, running(indicator, equal), CheckedValue.Outcome.UNCHANGED, false, equal.stream().noneMatch(it -> current.contains(it.id())), List.of());
         }
         List<FieldError> dayErrors = dayErrors(indicator, form, firm != null);
         CheckedValue.Outcome outcome = dayErrors.isEmpty() ? CheckedValue.Outcome.READY : CheckedValue.Outcome.INVALID;
-        return new CheckedValue(read, firm, form, running(indicator, sameDay), outcome, false, dayErrors);
+        return new CheckedValue(read, firm, form, running(indicator, sameDay), outcome, false, false, dayErrors);
     }
 
     private static @Nullable BigDecimal running(Indicator indicator, List<Measurement> stored) {

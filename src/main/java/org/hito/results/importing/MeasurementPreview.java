@@ -35,6 +35,10 @@ public record MeasurementPreview(Mapping mapping, List<CheckedValue> values, Lis
         return values.stream().map(CheckedValue::read).toList();
     }
 
+    public List<SheetValue> notSuperseded() {
+        return values.stream().filter(it -> !it.superseded()).map(CheckedValue::read).toList();
+    }
+
     public List<SheetValue> invalid() {
         return values.stream()
                 .filter(CheckedValue::invalid)

@@ -56,14 +56,14 @@ public final class MeasurementText {
     }
 
     /** Blank lines keep each value on its row of the file, as long as no row has several values. */
-    public Numbered aligned(List<SheetValue> values) {
+    public Numbered aligned(List<CheckedValue> values) {
         List<String> lines = new ArrayList<>(List.of(headings));
         List<Integer> numbers = new ArrayList<>();
-        for (SheetValue value : values) {
-            while (lines.size() < value.row() - 1) {
+        for (CheckedValue value : values) {
+            while (lines.size() < value.read().row() - 1) {
                 lines.add("");
             }
-            lines.add(line(value));
+            lines.add(value.superseded() ? "" : line(value.read()));
             numbers.add(lines.size());
         }
         return new Numbered(String.join("\n", lines), numbers);

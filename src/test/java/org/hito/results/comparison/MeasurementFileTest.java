@@ -222,8 +222,12 @@ class MeasurementFileTest {
         String takeout =
                 "indicator,series,value,on_day,recorded_at\n%s,1,7,2024-12-31,\n%<s,1,8,2024-12-31,".formatted(sales);
 
-        assertThat(list(preview("", takeout.getBytes(StandardCharsets.UTF_8), stage), "lines[*].outcome"))
-                .containsExactly("UNCHANGED", "UNCHANGED");
+        String read = preview("", takeout.getBytes(StandardCharsets.UTF_8), stage);
+        String text = JsonPath.read(read, "$.text");
+
+        assertThat(list(read, "lines[*].outcome")).containsExactly("UNCHANGED", "UNCHANGED");
+        assertThat(text.lines().skip(1)).containsExactly("", "Ventas\t2024-12-31\t8");
+        assertThat(JsonPath.<Integer>read(send(200, "/right", text, stage), "$.recorded")).isZero();
     }
 
     @Test

@@ -148,7 +148,7 @@ class LinesApi {
     }
 
     private LookedAt rewritten(MeasurementPreview preview, Locale locale) {
-        return json(preview, new MeasurementText(preview.mapping(), messages).aligned(preview.all()), locale);
+        return json(preview, new MeasurementText(preview.mapping(), messages).aligned(preview.values()), locale);
     }
 
     private LookedAt json(MeasurementPreview preview, MeasurementText.Numbered text, Locale locale) {

@@ -194,7 +194,7 @@ class LinesPages {
     }
 
     private String text(MeasurementPreview preview) {
-        return new MeasurementText(preview.mapping(), messages).of(preview.all());
+        return new MeasurementText(preview.mapping(), messages).of(preview.notSuperseded());
     }
 
     /** Changes if the answers are changed in another window, or if stored data give a value another outcome. */
