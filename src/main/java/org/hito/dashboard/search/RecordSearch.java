@@ -8,6 +8,7 @@ import org.hito.audit.record.Searchable;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.UserScope;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Rows;
 import org.hito.platform.SearchWords;
@@ -59,7 +60,7 @@ class RecordSearch {
         for (RecordType<?> type : types.all()) {
             for (Searchable search : type.all(Searchable.class)) {
                 if (only.isEmpty() || only.equals(search.type())) {
-                    String visible = scope.condition(search, type.readRule());
+                    String visible = scope.condition(search.visibility(), type.readRule(), search.initiative());
                     search.texts()
                             .forEach(text -> parts.add(select(search, matches(search, text, typed, scope), visible)));
                 }

@@ -1,4 +1,4 @@
-package org.hito.dashboard.search;
+package org.hito.initiative;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,14 +7,12 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.SearchScope;
-import org.hito.audit.record.Searchable;
-import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.Team;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
-/** The current user's access during one search, and the parameters of its statement. */
-final class UserScope implements SearchScope {
+/** The current user's access in one statement of a search or a live table, and the parameters of that statement. */
+public final class UserScope implements SearchScope {
 
     /** Up to this many initiatives are listed by id, so that a common word reads no rows of other initiatives. */
     private static final int FEW = 50;
@@ -26,7 +24,7 @@ final class UserScope implements SearchScope {
     private final List<UUID> worksIn = new ArrayList<>();
     private final List<UUID> seatedIn = new ArrayList<>();
 
-    UserScope(JdbcClient jdbc, InitiativeAccess access, boolean auditor) {
+    public UserScope(JdbcClient jdbc, InitiativeAccess access, boolean auditor) {
         this.auditor = auditor;
         if (auditor) {
             return;
@@ -47,18 +45,21 @@ final class UserScope implements SearchScope {
                 .param("seatedIn", seatedIn.toArray(UUID[]::new)));
     }
 
-    /** The condition that the user may read a row of this search. */
-    String condition(Searchable search, ReadRule rule) {
+    /**
+     * The condition that the user may read a row.
+     *
+     * @param visibility null to apply the rule to the column {@code initiative}
+     */
+    public String condition(@Nullable Function<SearchScope, String> visibility, ReadRule rule, String initiative) {
         if (auditor) {
             return "true";
         }
-        Function<SearchScope, String> visibility = search.visibility();
         if (visibility != null) {
             return visibility.apply(this);
         }
         return switch (rule) {
-            case READERS -> sees(search.initiative());
-            case TEAM -> worksIn(search.initiative());
+            case READERS -> sees(initiative);
+            case TEAM -> worksIn(initiative);
             default -> "false";
         };
     }
@@ -90,13 +91,13 @@ final class UserScope implements SearchScope {
     }
 
     /** Binds a value and returns its placeholder. */
-    String parameter(Object value) {
+    public String parameter(Object value) {
         String name = "value" + bindings.size();
         bind(it -> it.param(name, value));
         return ":" + name;
     }
 
-    StatementSpec applyTo(StatementSpec statement) {
+    public StatementSpec applyTo(StatementSpec statement) {
         StatementSpec bound = statement;
         for (UnaryOperator<StatementSpec> binding : bindings) {
             bound = binding.apply(bound);
