@@ -305,7 +305,10 @@ class MeasurementTableTest {
 
     private List<String> values(Mapping mapping) {
         List<SheetValue> values = schema.read(mapping.sheet()).values();
-        String returned = new MeasurementText(mapping, TEXTS).aligned(values).text();
+        List<CheckedValue> checked = values.stream()
+                .map(it -> new CheckedValue(it, null, null, null, CheckedValue.Outcome.READY, false, false, List.of()))
+                .toList();
+        String returned = new MeasurementText(mapping, TEXTS).aligned(checked).text();
         assertThat(printed(schema.read(text(returned).sheet()).values()))
                 .as(returned)
                 .isEqualTo(printed(values));
