@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 
-/** The people, for other modules. */
+/** The people, for other modules. Service accounts are found only by id, so nobody can choose one in place of a person. */
 public interface People {
 
     Optional<PersonView> find(UUID id);

@@ -98,7 +98,7 @@ public class PeopleDirectory {
 
         /** Whether nothing of it can be changed any more. */
         public boolean erased() {
-            return new PersonView(id, username, displayName, roles, enabled, firm == null ? null : firm.id()).erased();
+            return new PersonView(id, username, displayName, roles, enabled, firm == null ? null : firm.id(), false).erased();
         }
 
         private Listed named(Map<UUID, String> names) {
@@ -130,7 +130,7 @@ public class PeopleDirectory {
         requireReader();
         Cursor cursor = Cursor.parse(after, 2);
         List<Row> rows = jdbc.sql(
-                        COLUMNS + " WHERE "
+                        COLUMNS + " WHERE NOT p.service AND "
                                 + SearchWords.plainSql("concat_ws(' ', p.display_name, p.username, p.email)")
                                 + """
                          LIKE ALL (:words)
@@ -187,6 +187,12 @@ public class PeopleDirectory {
         return all.stream().map(it -> it.named(names)).toList();
     }
 
+    /** The valid tokens of all people and service accounts, the next to expire first. */
+    public PageOf<Tokens.Listed> tokens(@Nullable String after, int limit) {
+        requireReader();
+        return tokens.page(after, limit);
+    }
+
     public Detail detail(UUID id) {
         requireReader();
         return past.there("person_access", "person", id, () -> known(id));
@@ -217,7 +223,8 @@ public class PeopleDirectory {
         return held;
     }
 
-    private void requireReader() {
+    /** Only administrators and auditors read about other accounts. */
+    public void requireReader() {
         PersonView user = users.current();
         if (!user.has(Role.AUDITOR) && !user.has(Role.ADMINISTRATOR)) {
             throw new NotAllowed("problem.administrators-only");

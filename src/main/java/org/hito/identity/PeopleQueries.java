@@ -1,5 +1,6 @@
 package org.hito.identity;
 
+import java.sql.Array;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -22,7 +23,7 @@ class PeopleQueries {
 
     private static final String SELECT =
             """
-            SELECT p.id, p.username, p.display_name, p.enabled AND (:demo OR NOT p.demo) AS enabled, p.organisation,
+            SELECT p.id, p.username, p.display_name, p.enabled AND (:demo OR NOT p.demo) AS enabled, p.organisation, p.service,
               ARRAY(SELECT r.role FROM person_role r WHERE r.person = p.id) AS roles
             FROM person p
             """;
@@ -43,7 +44,7 @@ class PeopleQueries {
     }
 
     Optional<PersonView> byUsername(String username) {
-        return select("WHERE p.username = :username")
+        return select("WHERE p.username = :username AND NOT p.service")
                 .param("username", username)
                 .query(PeopleQueries::view)
                 .optional();
@@ -71,7 +72,7 @@ class PeopleQueries {
 
     List<PersonView> enabled() {
         return select(
-                        "WHERE p.enabled AND (:demo OR NOT p.demo) AND p.organisation IS NULL ORDER BY lower(p.display_name), p.id")
+                        "WHERE p.enabled AND (:demo OR NOT p.demo) AND p.organisation IS NULL AND NOT p.service ORDER BY lower(p.display_name), p.id")
                 .query(PeopleQueries::view)
                 .list();
     }
@@ -80,7 +81,7 @@ class PeopleQueries {
         return select(
                         """
                         WHERE p.enabled AND (:demo OR NOT p.demo)
-                          AND EXISTS (SELECT 1 FROM person_role r WHERE r.person = p.id AND r.role = :role)
+                          AND NOT p.service AND EXISTS (SELECT 1 FROM person_role r WHERE r.person = p.id AND r.role = :role)
                         ORDER BY lower(p.display_name), p.id
                         """)
                 .param("role", role.name())
@@ -92,9 +93,9 @@ class PeopleQueries {
     Optional<TokenHolder> byToken(byte[] hash, Instant now) {
         return jdbc.sql(
                         """
-                        SELECT p.id, p.username, p.display_name, true AS enabled, p.organisation,
+                        SELECT p.id, p.username, p.display_name, true AS enabled, p.organisation, p.service,
                           ARRAY(SELECT r.role FROM person_role r WHERE r.person = p.id) AS roles,
-                          t.id AS token, t.last_used_at
+                          t.id AS token, t.scope, t.topics, t.last_used_at
                         FROM access_token t JOIN person p ON p.id = t.person
                         WHERE t.hash = :hash AND t.expires_at > :now AND p.enabled AND (:demo OR NOT p.demo)
                         """)
@@ -103,8 +104,12 @@ class PeopleQueries {
                 .param("demo", demo.on())
                 .query((row, n) -> {
                     OffsetDateTime used = row.getObject("last_used_at", OffsetDateTime.class);
-                    return new TokenHolder(
-                            view(row, n), row.getObject("token", UUID.class), used == null ? null : used.toInstant());
+                    Array topics = row.getArray("topics");
+                    TokenGrant grant = new TokenGrant(
+                            row.getObject("token", UUID.class),
+                            TokenScope.valueOf(row.getString("scope")),
+                            topics == null ? null : List.of((String[]) topics.getArray()));
+                    return new TokenHolder(view(row, n), grant, used == null ? null : used.toInstant());
                 })
                 .optional();
     }
@@ -126,7 +131,8 @@ class PeopleQueries {
                 row.getString("display_name"),
                 Set.copyOf(given),
                 row.getBoolean("enabled"),
-                row.getObject("organisation", UUID.class));
+                row.getObject("organisation", UUID.class),
+                row.getBoolean("service"));
     }
 
     static OffsetDateTime utc(Instant moment) {

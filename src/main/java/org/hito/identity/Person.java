@@ -34,6 +34,9 @@ class Person {
     @Nullable
     UUID organisation;
 
+    /** Whether this is the account of another system. */
+    boolean service;
+
     final boolean demo;
     final Instant createdAt;
 
@@ -77,8 +80,11 @@ class Person {
         roles.remove(new GivenRole(role));
     }
 
-    /** For whoever changes it. */
+    /** Rejects changes to an erased person, and changes to a service account by the commands for people. */
     Person orRefuse() {
+        if (service) {
+            throw new StateMoved("problem.service-account-is-no-person");
+        }
         if (view().erased()) {
             throw new StateMoved("problem.person-erased");
         }
@@ -86,7 +92,7 @@ class Person {
     }
 
     PersonView view() {
-        return new PersonView(id, username, displayName, roles(), enabled, organisation);
+        return new PersonView(id, username, displayName, roles(), enabled, organisation, service);
     }
 
     @Table("person_role")

@@ -134,9 +134,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                                 "identity.sign-in-throttled",
                                 "identity.signed-in-by",
                                 "identity.signed-in",
-                                "identity.signed-out",
-                                "identity.token-made",
-                                "identity.token-revoked"));
+                                "identity.signed-out"));
     }
 
     private List<Comparison> comparisons() {

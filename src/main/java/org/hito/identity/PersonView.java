@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
  * A person as other modules see it.
  *
  * @param organisation the firm of which the person sees what is its own, and nothing else; null for everybody who works here
+ * @param service whether this is the account of another system
  */
 public record PersonView(
-        UUID id, String username, String displayName, Set<Role> roles, boolean enabled, @Nullable UUID organisation) {
+        UUID id, String username, String displayName, Set<Role> roles, boolean enabled, @Nullable UUID organisation, boolean service) {
 
     public boolean has(Role role) {
         return roles.contains(role);

@@ -3,7 +3,9 @@ package org.hito.identity;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
@@ -11,11 +13,15 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
+import org.hito.platform.PageOf;
 import org.hito.platform.Rows;
+import org.hito.platform.Secret;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** Tokens of the API. A token is shown once, when it is made. */
@@ -24,6 +30,13 @@ public class Tokens {
 
     /** A use is noted once in this time, so that reading does not write. */
     private static final Duration NOTED_EVERY = Duration.ofHours(1);
+
+    private static final String VALID =
+            """
+            SELECT t.id, t.name, t.scope, t.topics, t.created_at, t.expires_at, t.last_used_at,
+              p.id AS owner_id, p.display_name AS owner_name, p.service AS owner_service_account
+            FROM access_token t JOIN person p ON p.id = t.person WHERE t.expires_at > :now
+            """;
 
     private final JdbcClient jdbc;
     private final PeopleQueries people;
@@ -50,27 +63,64 @@ public class Tokens {
         this.currentActor = currentActor;
     }
 
-    public record Made(UUID id, String token, Instant expiresAt) {}
+    public record Made(UUID id, @Secret String token, Instant expiresAt) {}
 
-    public record Listed(UUID id, Instant createdAt, Instant expiresAt, @Nullable Instant lastUsedAt) {}
+    /** @param topics null for every topic, and for scopes other than WORKER */
+    public record Listed(
+            UUID id,
+            @Nullable String name,
+            TokenScope scope,
+            @Nullable List<String> topics,
+            Instant createdAt,
+            Instant expiresAt,
+            @Nullable Instant lastUsedAt,
+            TokenOwner owner) {}
 
+    public record TokenOwner(UUID id, String name, boolean serviceAccount) {
+
+        /** The page on which administrators manage the owner. */
+        public String page() {
+            return (serviceAccount ? "/service-accounts/" : "/people/") + id;
+        }
+    }
+
+    /** Creates an unnamed WRITE token with the default lifetime. */
     @Transactional
     public Made make(UUID person) {
-        Made made = new Made(
-                UUID.randomUUID(), SecretToken.random(), clock.instant().plus(settings.tokenLifetime()));
+        Instant expiresAt = clock.instant().plus(settings.tokenLifetime());
+        return make(person, new TokenTerms(person, null, TokenScope.WRITE, expiresAt, null));
+    }
+
+    /** @param issuer the owner, or an administrator if the owner is a service account */
+    @Transactional
+    public Made make(UUID issuer, TokenTerms terms) {
+        // The audit entry must have the precision of the column.
+        Made made = new Made(UUID.randomUUID(), SecretToken.random(), terms.expiresAt().truncatedTo(ChronoUnit.MICROS));
+        List<String> topics = terms.topics();
         jdbc.sql(
                         """
-                        INSERT INTO access_token (id, person, hash, created_at, expires_at)
-                        VALUES (:id, :person, :hash, :now, :expires)
+                        INSERT INTO access_token (id, person, hash, created_at, expires_at, name, scope, topics)
+                        VALUES (:id, :person, :hash, :now, :expires, :name, :scope, :topics::text[])
                         """)
                 .param("id", made.id)
-                .param("person", person)
+                .param("person", terms.owner())
                 .param("hash", SecretToken.hash(made.token))
                 .param("now", PeopleQueries.utc(clock.instant()))
                 .param("expires", PeopleQueries.utc(made.expiresAt))
+                .param("name", terms.name())
+                .param("scope", terms.scope().name())
+                .param("topics", topics == null ? null : topics.toArray(String[]::new))
                 .update();
-        record(person, "identity.token-made", made.id);
-        return made;
+        TrailEntry entry = entry(issuer.equals(terms.owner()) ? TokenRecords.MADE : TokenRecords.ISSUED, made.id)
+                .with("owner", terms.owner().toString())
+                .with("tokenName", terms.name())
+                .with("tokenScope", terms.scope().name())
+                .with("tokenExpiry", made.expiresAt.toString())
+                .with("tokenTopics", topics);
+        return currentActor.as(Actor.person(issuer), () -> {
+            trail.record(entry);
+            return made;
+        });
     }
 
     /** Whoever the token belongs to, remembered for the rest of the request; empty for any token that is not good. */
@@ -83,14 +133,53 @@ public class Tokens {
         return holder;
     }
 
+    /** The valid tokens of one owner, the newest first. */
     public List<Listed> of(UUID person) {
-        return jdbc.sql(
+        return valid("AND t.person = :person ORDER BY t.created_at DESC, t.id", Map.of("person", person));
+    }
+
+    /** Empty if the token has expired or was revoked. */
+    public Optional<Listed> find(UUID id) {
+        return valid("AND t.id = :id", Map.of("id", id)).stream().findFirst();
+    }
+
+    /** The valid tokens of all owners, the next to expire first. */
+    PageOf<Listed> page(@Nullable String after, int limit) {
+        Cursor cursor = Cursor.parse(after, 2);
+        List<Listed> rows = valid(
+                "AND (t.expires_at, t.id) > (:expiry, :id) ORDER BY t.expires_at, t.id LIMIT :limit",
+                Map.of(
+                        "expiry", PeopleQueries.utc(cursor == null ? clock.instant() : cursor.instant(0)),
+                        "id", cursor == null ? new UUID(0, 0) : cursor.id(1),
+                        "limit", limit + 1));
+        return PageOf.cut(rows, limit, it -> Cursor.of(it.expiresAt, it.id));
+    }
+
+    /**
+     * Returns each token once, a week before it expires or halfway through a shorter life, also with several instances.
+     * Throw-away tokens are skipped: those that last a day at most, and unnamed ones that no program keeps using.
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public List<Listed> claimExpiring() {
+        List<UUID> ids = jdbc.sql(
                         """
-                        SELECT id, created_at, expires_at, last_used_at FROM access_token
-                        WHERE person = :person AND expires_at > :now ORDER BY created_at DESC, id
+                        UPDATE access_token SET warned = true
+                        WHERE NOT warned AND expires_at > :now AND expires_at > created_at + interval '1 day'
+                          AND expires_at - least(interval '7 days', (expires_at - created_at) / 2) <= :now
+                          AND (name IS NOT NULL
+                            OR last_used_at > greatest(created_at + interval '1 day', expires_at - interval '14 days'))
+                        RETURNING id
                         """)
-                .param("person", person)
                 .param("now", PeopleQueries.utc(clock.instant()))
+                .query((row, n) -> row.getObject("id", UUID.class))
+                .list();
+        return ids.isEmpty() ? List.of() : valid("AND t.id = ANY (:ids)", Map.of("ids", ids.toArray(UUID[]::new)));
+    }
+
+    private List<Listed> valid(String rest, Map<String, ?> parameters) {
+        return jdbc.sql(VALID + rest)
+                .param("now", PeopleQueries.utc(clock.instant()))
+                .params(parameters)
                 .query(Rows.of(Listed.class))
                 .list();
     }
@@ -103,7 +192,7 @@ public class Tokens {
         if (revoked == 0) {
             throw new NotFound("problem.token-not-found");
         }
-        record(currentActor.person(), "identity.token-revoked", token);
+        trail.record(entry(TokenRecords.REVOKED, token));
     }
 
     /** All tokens of a person, where its password changes or it may come in no more. */
@@ -119,15 +208,12 @@ public class Tokens {
         if (last == null || last.isBefore(now.minus(NOTED_EVERY))) {
             jdbc.sql("UPDATE access_token SET last_used_at = :now WHERE id = :id")
                     .param("now", PeopleQueries.utc(now))
-                    .param("id", holder.token())
+                    .param("id", holder.grant().id())
                     .update();
         }
     }
 
-    private void record(UUID by, String event, UUID token) {
-        currentActor.as(Actor.person(by), () -> {
-            trail.record(TrailEntry.of(AuditStream.SYSTEM, event).with("token", token.toString()));
-            return by;
-        });
+    private static TrailEntry entry(String event, UUID token) {
+        return TrailEntry.of(AuditStream.SYSTEM, event).with("token", token.toString());
     }
 }

@@ -1,13 +1,17 @@
 package org.hito.testing;
 
 import jakarta.servlet.http.Cookie;
+import java.util.List;
 import java.util.UUID;
 import org.hito.command.Confirmation;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.TestPeople;
+import org.hito.identity.TokenScope;
+import org.hito.identity.TokenTerms;
 import org.hito.identity.Tokens;
 import org.hito.identity.web.TestSessions;
+import org.hito.platform.CommunityCalendar;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.http.HttpHeaders;
 import org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors;
@@ -46,6 +50,12 @@ public class As {
     /** Value of the header {@code Authorization}. */
     public String bearer(String username) {
         return "Bearer " + tokens.make(people.person(username).id()).token();
+    }
+
+    /** The secret of a new token that outlasts the test clock. A WORKER token needs an administrator; no topics means all. */
+    public String token(UUID owner, TokenScope scope, String... topics) {
+        List<String> covered = topics.length == 0 ? null : List.of(topics);
+        return tokens.make(owner, new TokenTerms(owner, null, scope, CommunityCalendar.NEVER, covered)).token();
     }
 
     /** Value of the cookie {@code SESSION}. */

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.hito.identity.People;
 import org.hito.platform.PlainName;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -16,11 +15,9 @@ class Usernames {
     private static final int LONGEST = 50;
     private static final Set<String> PARTICLES = Set.of("de", "del", "la", "las", "los", "y", "da", "van", "von");
 
-    private final People people;
     private final JdbcClient jdbc;
 
-    Usernames(People people, JdbcClient jdbc) {
-        this.people = people;
+    Usernames(JdbcClient jdbc) {
         this.jdbc = jdbc;
     }
 
@@ -30,9 +27,6 @@ class Usernames {
                 .query((row, n) -> n)
                 .list();
         String name = wanted(displayName, email);
-        if (people.findByUsername(name).isEmpty()) {
-            return name;
-        }
         // A contact export may have hundreds of addresses such as info@, so the numbers are not tried one query at a
         // time.
         Set<String> taken = jdbc.sql("SELECT username FROM person WHERE starts_with(username, ?)")

@@ -4,6 +4,7 @@ import org.hito.identity.People;
 import org.hito.identity.SignInLinks;
 import org.hito.identity.Tokens;
 import org.hito.platform.NotFound;
+import org.hito.platform.NotSignedIn;
 import org.hito.platform.web.ProblemAnswers;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -103,7 +104,7 @@ class SecurityChains {
     SecurityFilterChain api(HttpSecurity http, Tokens tokens, KnownPages known, ProblemAnswers answers) {
         return stateless(http.securityMatcher("/api", "/api/**"))
                 .headers(SecurityHeaders::write)
-                .addFilterBefore(new BearerTokenFilter(tokens), AnonymousAuthenticationFilter.class)
+                .addFilterBefore(new TokenFilter(tokens, answers), AnonymousAuthenticationFilter.class)
                 .authorizeHttpRequests(requests -> requests.requestMatchers(
                                 org.springframework.http.HttpMethod.POST,
                                 "/api/tokens",
@@ -118,6 +119,10 @@ class SecurityChains {
                 .exceptionHandling(refusals -> refusals.authenticationEntryPoint((request, response, refusal) -> {
                             if (!known.matches(request)) {
                                 answers.send(new NotFound("problem.not-found"), request, response);
+                                return;
+                            }
+                            if (TokenFilter.TABLES.matches(request)) {
+                                answers.send(new NotSignedIn("problem.read-token-needed", BasicCredentials.CHALLENGE), request, response);
                                 return;
                             }
                             response.setHeader("WWW-Authenticate", "Bearer realm=\"hito\"");

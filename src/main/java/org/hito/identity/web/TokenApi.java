@@ -1,20 +1,29 @@
 package org.hito.identity.web;
 
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.parameters.RequestBody;
 import jakarta.servlet.http.HttpServletRequest;
-import java.nio.charset.StandardCharsets;
+import java.io.IOException;
 import java.time.Instant;
-import java.util.Base64;
-import java.util.Optional;
+import java.util.List;
 import java.util.UUID;
 import org.hito.command.NotACommand;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.PersonView;
 import org.hito.identity.SecondFactor;
 import org.hito.identity.SignIn;
+import org.hito.identity.TokenGrant;
+import org.hito.identity.TokenPolicy;
+import org.hito.identity.TokenRequest;
+import org.hito.identity.TokenScope;
+import org.hito.identity.TokenTerms;
 import org.hito.identity.Tokens;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotSignedIn;
 import org.hito.platform.PageOf;
+import org.hito.platform.Secret;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpHeaders;
@@ -27,75 +36,62 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Tokens: made by name and password, listed and revoked by their person. */
+/** Creates tokens and lists the caller's own. Creating takes a password, so that no token can extend its scope or its life. */
 @RestController
 @RequestMapping("/api/tokens")
 @OpenToFirms
 class TokenApi {
 
-    private static final String SCHEME = "Basic ";
-
     private final SignIn signIn;
     private final Tokens tokens;
+    private final TokenPolicy policy;
+    private final TokenRequestReader reader;
     private final ObjectProvider<SecondFactor> second;
 
-    TokenApi(SignIn signIn, Tokens tokens, ObjectProvider<SecondFactor> second) {
+    TokenApi(SignIn signIn, Tokens tokens, TokenPolicy policy, TokenRequestReader reader, ObjectProvider<SecondFactor> second) {
         this.signIn = signIn;
         this.tokens = tokens;
+        this.policy = policy;
+        this.reader = reader;
         this.second = second;
     }
 
-    record NewToken(UUID id, String token, Instant expiresAt) {}
+    record NewToken(UUID id, @Secret String token, Instant expiresAt, @Nullable String name, TokenScope scope, @Nullable List<String> topics) {}
 
-    record OwnToken(UUID id, Instant createdAt, Instant expiresAt, @Nullable Instant lastUsedAt, boolean current) {}
+    record OwnToken(UUID id, @Nullable String name, TokenScope scope, @Nullable List<String> topics, Instant createdAt, Instant expiresAt, @Nullable Instant lastUsedAt, boolean current) {}
 
     @PostMapping
+    @Operation(
+            summary = "Create a token, with your user name and password",
+            requestBody = @RequestBody(content = @Content(mediaType = "application/json", schema = @Schema(implementation = TokenRequest.class))))
     @NotACommand(NotACommand.Reason.SIGN_IN)
     ResponseEntity<NewToken> make(
             @RequestHeader(name = HttpHeaders.AUTHORIZATION, required = false) @Nullable String authorization,
-            HttpServletRequest request) {
-        String[] typed = nameAndPassword(authorization);
-        Optional<PersonView> person = signIn.byPassword(typed[0], typed[1], request.getRemoteAddr());
-        PersonView known = person.orElseThrow(TokenApi::refused);
+            HttpServletRequest request) throws IOException {
+        String problem = TokenGrant.current().isPresent() ? "problem.token-needs-password" : "problem.wrong-credentials";
+        PersonView known = BasicCredentials.parse(authorization)
+                .flatMap(it -> signIn.byPassword(it.username(), it.password(), request.getRemoteAddr()))
+                .orElseThrow(() -> new NotSignedIn(problem, BasicCredentials.CHALLENGE));
         if (second.stream().anyMatch(it -> it.askedOf(known, request.isSecure()))) {
             throw new NotAllowed("problem.token-needs-passkey");
         }
-        Tokens.Made made = tokens.make(known.id());
-        return ResponseEntity.status(HttpStatus.CREATED).body(new NewToken(made.id(), made.token(), made.expiresAt()));
+        TokenTerms terms = policy.terms(known, reader.read(request));
+        Tokens.Made made = tokens.make(known.id(), terms);
+        return ResponseEntity.status(HttpStatus.CREATED).body(new NewToken(made.id(), made.token(), made.expiresAt(), terms.name(), terms.scope(), terms.topics()));
     }
 
     @GetMapping
+    @Operation(summary = "List your valid tokens")
     PageOf<OwnToken> list(@AuthenticationPrincipal SignedInPerson principal) {
         return new PageOf<>(
                 tokens.of(principal.personId()).stream()
                         .map(it -> new OwnToken(
                                 it.id(),
-                                it.createdAt(),
+                                it.name(), it.scope(), it.topics(), it.createdAt(),
                                 it.expiresAt(),
                                 it.lastUsedAt(),
                                 it.id().equals(principal.token())))
                         .toList(),
                 null);
-    }
-
-    private static String[] nameAndPassword(@Nullable String authorization) {
-        if (authorization == null || !authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
-            throw refused();
-        }
-        try {
-            byte[] decoded = Base64.getDecoder()
-                    .decode(authorization.substring(SCHEME.length()).strip());
-            String[] parts = new String(decoded, StandardCharsets.UTF_8).split(":", 2);
-            if (parts.length == 2) {
-                return parts;
-            }
-        } catch (IllegalArgumentException e) {
-            throw refused();
-        }
-        throw refused();
-    }
-
-    private static NotSignedIn refused() {
-        return new NotSignedIn("problem.wrong-credentials", "Basic realm=\"hito\", charset=\"UTF-8\"");
     }
 }

@@ -1,0 +1,62 @@
+package org.hito.identity;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Summary;
+import org.hito.audit.record.TrailedRows;
+import org.hito.platform.PastMoment;
+import org.springframework.stereotype.Component;
+
+/** Declares API tokens, and compares their owner, scope and expiry with the audit log. */
+@Component
+class TokenRecords implements RecordDeclaration {
+
+    static final String MADE = "identity.token-made";
+    static final String ISSUED = "identity.service-token-made";
+    static final String REVOKED = "identity.token-revoked";
+
+    private static final String NAME = "token";
+    private static final String PAGE = "/tokens";
+    private static final List<String> FIELDS = List.of("owner", "tokenName", "tokenScope", "tokenExpiry", "tokenTopics");
+
+    private final TrailedRows rows;
+
+    TokenRecords(TrailedRows rows) {
+        this.rows = rows;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(RecordType.of(NAME, "access_token")
+                .events(MADE, ISSUED, REVOKED)
+                .shownOn(page -> page.equals(PAGE) ? Optional.of(new Summary(AuditStream.SYSTEM, Set.of(NAME))) : Optional.empty())
+                // Tokens have no earlier versions.
+                .comparedBy(() -> PastMoment.read() == null ? List.of(comparison()) : List.of()));
+    }
+
+    /** A missing row is no difference, because revoking deletes it. Entries of earlier releases have only the id. */
+    private Comparison comparison() {
+        return new Comparison(
+                        NAME,
+                        Set.of(MADE, ISSUED, REVOKED),
+                        List.of(NAME),
+                        FIELDS,
+                        Comparison.Match.COPY,
+                        rows.of(
+                                PAGE + "#token-{id}",
+                                NAME,
+                                """
+                                SELECT id AS token, person AS "owner", name AS "tokenName", scope AS "tokenScope",
+                                  expires_at AS "tokenExpiry", to_json(topics) AS "tokenTopics:json"
+                                FROM access_token
+                                """),
+                        (event, value) -> event.equals(REVOKED) ? Comparison.NOTHING : Comparison.Reading.unlessErased(event, value))
+                .since(FIELDS.toArray(String[]::new))
+                .alwaysEntered();
+    }
+}

@@ -1,0 +1,85 @@
+package org.hito.identity.web;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import org.hito.identity.TokenHolder;
+import org.hito.identity.TokenScope;
+import org.hito.identity.Tokens;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
+import org.hito.platform.ProblemException;
+import org.hito.platform.web.LoggedPerson;
+import org.hito.platform.web.ProblemAnswers;
+import org.springframework.http.HttpHeaders;
+import org.springframework.security.core.context.SecurityContext;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
+import org.springframework.security.web.util.matcher.RequestMatcher;
+import org.springframework.web.filter.OncePerRequestFilter;
+
+/**
+ * Authenticates an API request by its token and enforces the token's scope, before anything reads the body. A request without
+ * a valid token stays anonymous.
+ */
+class TokenFilter extends OncePerRequestFilter {
+
+    /** Here a READ token also works as the password of HTTP Basic, which Excel and Power BI can store safely. */
+    static final RequestMatcher TABLES = PathPatternRequestMatcher.pathPattern("/api/tables/**");
+
+    private static final RequestMatcher ENGINE = PathPatternRequestMatcher.pathPattern("/api/engine/**");
+    private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
+    private static final String BEARER = "Bearer ";
+
+    private final Tokens tokens;
+    private final ProblemAnswers answers;
+
+    TokenFilter(Tokens tokens, ProblemAnswers answers) {
+        this.tokens = tokens;
+        this.answers = answers;
+    }
+
+    @Override
+    protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws ServletException, IOException {
+        Optional<TokenHolder> holder = holder(request);
+        holder.ifPresent(TokenFilter::authenticate);
+        Optional<ProblemException> denial = holder.flatMap(it -> permission(it, request).denial());
+        if (denial.isPresent()) {
+            answers.send(denial.get(), request, response);
+        } else {
+            chain.doFilter(request, response);
+        }
+    }
+
+    private Optional<TokenHolder> holder(HttpServletRequest request) {
+        String header = request.getHeader(HttpHeaders.AUTHORIZATION);
+        if (header != null && header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+            return tokens.holder(header.substring(BEARER.length()).strip());
+        }
+        return BasicCredentials.parse(header)
+                .filter(it -> TABLES.matches(request))
+                .flatMap(it -> tokens.holder(it.password().strip()))
+                .filter(it -> it.grant().scope() == TokenScope.READ);
+    }
+
+    private static Permission permission(TokenHolder holder, HttpServletRequest request) {
+        TokenScope scope = holder.grant().scope();
+        return scope.permission(holder.person())
+                .unless(scope == TokenScope.READ && !SAFE_METHODS.contains(request.getMethod()), () -> new NotAllowed("problem.token-reads-only"))
+                .unless(scope == TokenScope.WORKER && !ENGINE.matches(request), () -> new NotAllowed("problem.token-works-only"));
+    }
+
+    private static void authenticate(TokenHolder holder) {
+        PersonAuthentication authentication = PersonAuthentication.now(holder.person(), holder.grant().id());
+        authentication.setDetails(holder.grant());
+        SecurityContext context = SecurityContextHolder.createEmptyContext();
+        context.setAuthentication(authentication);
+        SecurityContextHolder.setContext(context);
+        LoggedPerson.is(holder.person().username());
+    }
+}
