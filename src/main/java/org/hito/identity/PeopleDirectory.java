@@ -33,7 +33,7 @@ public class PeopleDirectory {
 
     private static final String COLUMNS =
             """
-            SELECT p.id, p.username, p.display_name, p.email, a.enabled, p.demo, p.created_at, a.organisation, lower(p.display_name) AS sort_key,
+            SELECT p.id, p.username, p.display_name, p.email, a.enabled, p.demo, p.service, p.created_at, a.organisation, lower(p.display_name) AS sort_key,
               a.has_password, a.elsewhere AS has_account_elsewhere,
               ARRAY(SELECT r.role FROM person_role r WHERE r.person = p.id ORDER BY r.role) AS roles
             FROM person p JOIN person_access a ON a.person = p.id
