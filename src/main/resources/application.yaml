@@ -127,6 +127,9 @@ springdoc:
   api-docs:
     path: /v3/api-docs
   paths-to-match: /api/**
+  default-produces-media-type: application/json
+  # keeps released schema names that no operation uses any more
+  remove-broken-reference-definitions: false
   writer-with-order-by-keys: true
   writer-with-default-pretty-printer: true
   swagger-ui:

@@ -13,16 +13,16 @@ import io.swagger.v3.oas.models.parameters.RequestBody;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import io.swagger.v3.oas.models.responses.ApiResponses;
 import java.lang.reflect.Type;
-import java.util.Set;
+import java.util.Locale;
 import org.hito.platform.web.ApiConventions;
 import org.jspecify.annotations.Nullable;
-import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
+import org.springdoc.core.customizers.OpenApiLocaleCustomizer;
 import org.springdoc.core.utils.SpringDocAnnotationsUtils;
 import org.springframework.stereotype.Component;
 
-/** Adds an operation for each command to the OpenAPI document. */
+/** Adds an operation for each command to the OpenAPI document. Springdoc runs this kind of customizer before the global ones. */
 @Component
-class CommandOperations implements GlobalOpenApiCustomizer {
+class CommandOperations implements OpenApiLocaleCustomizer {
 
     private final Commands commands;
 
@@ -31,23 +31,13 @@ class CommandOperations implements GlobalOpenApiCustomizer {
     }
 
     @Override
-    public void customise(OpenAPI document) {
-        Set<String> before = Set.copyOf(document.getComponents().getSchemas().keySet());
+    public void customise(OpenAPI document, Locale locale) {
         for (CommandDefinition<?, ?> definition : commands.all()) {
             Route api = definition.api();
             document.getPaths()
                     .computeIfAbsent(api.path(), path -> new PathItem())
                     .operation(PathItem.HttpMethod.valueOf(api.method().name()), operation(definition, document));
         }
-        // Resolving a schema also adds empty placeholders that springdoc left behind for other operations.
-        document.getComponents()
-                .getSchemas()
-                .entrySet()
-                .removeIf(it -> !before.contains(it.getKey()) && isEmpty(it.getValue()));
-    }
-
-    private static boolean isEmpty(Schema<?> schema) {
-        return schema.getProperties() == null && schema.getType() == null && schema.getTypes() == null;
     }
 
     private static Operation operation(CommandDefinition<?, ?> definition, OpenAPI document) {
@@ -71,13 +61,13 @@ class CommandOperations implements GlobalOpenApiCustomizer {
         Class<?> body = bodyType(definition);
         if (body != null) {
             operation.requestBody(new RequestBody()
-                    .content(content("application/json", body, document))
+                    .content(json(body, document))
                     .required(route.optionalBody() ? null : true));
         }
         ApiResponse success = new ApiResponse().description(route.status().getReasonPhrase());
         Type response = definition.responseType();
         if (response != null) {
-            success.content(content("*/*", response, document));
+            success.content(json(response, document));
         }
         operation.responses(
                 new ApiResponses().addApiResponse(String.valueOf(route.status().value()), success));
@@ -94,8 +84,8 @@ class CommandOperations implements GlobalOpenApiCustomizer {
                 : SentForm.class;
     }
 
-    private static Content content(String mediaType, Type type, OpenAPI document) {
-        return new Content().addMediaType(mediaType, new MediaType().schema(schema(type, document)));
+    private static Content json(Type type, OpenAPI document) {
+        return new Content().addMediaType("application/json", new MediaType().schema(schema(type, document)));
     }
 
     private static Schema<?> schema(Type type, OpenAPI document) {

@@ -13,7 +13,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param beside what stands beside the data, where nothing may
  */
 public record SentForm(
-        @Schema(implementation = Object.class, description = "The answers, by the keys of the form") @Nullable
+        @Schema(description = "The answers, by the keys of the form") @Nullable
                 ObjectNode data,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> beside) {
 

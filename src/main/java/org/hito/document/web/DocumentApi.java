@@ -1,9 +1,6 @@
 package org.hito.document.web;
 
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Optional;
@@ -11,6 +8,7 @@ import java.util.UUID;
 import org.hito.command.NotACommand;
 import org.hito.document.DocumentView;
 import org.hito.document.ReadDocument;
+import org.hito.document.ReturnsUploadedFile;
 import org.hito.document.UploadDocument;
 import org.hito.platform.Ids;
 import org.hito.platform.past.Timeless;
@@ -53,10 +51,7 @@ class DocumentApi {
 
     @Timeless
     @GetMapping({"/api/documents/{id}", "/documents/{id}"})
-    @ApiResponse(
-            responseCode = "200",
-            description = "OK",
-            content = @Content(mediaType = "*/*", schema = @Schema(type = "string", format = "byte")))
+    @ReturnsUploadedFile
     @Operation(summary = "Download a document")
     void download(@PathVariable String id, HttpServletResponse response) throws IOException {
         read.send(read.view(id), response);

@@ -1,6 +1,8 @@
 package org.hito.modelling.web;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseArchive;
@@ -36,6 +38,7 @@ class ReleaseDownloads {
 
     @GetMapping({"/api/model-releases/{id}/file", "/model-releases/{id}/file"})
     @Operation(summary = "Download one file of a release")
+    @ApiResponse(responseCode = "200", description = "The file", content = @Content(mediaType = "application/octet-stream"))
     ResponseEntity<byte[]> file(@PathVariable String id, @RequestParam(defaultValue = "") String name) {
         byte[] content = releases.allFiles(releases.visible(id).id()).get(name);
         if (content == null) {

@@ -1,6 +1,8 @@
 package org.hito.notification.web;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.nio.charset.StandardCharsets;
 import org.hito.council.session.SessionAccess;
 import org.hito.notification.SessionCalendar;
@@ -32,6 +34,7 @@ class SessionCalendarApi {
 
     @GetMapping({"/api/sessions/{id}/calendar", "/sessions/{id}/calendar.ics"})
     @Operation(summary = "Download a session as an iCalendar file")
+    @ApiResponse(responseCode = "200", description = "An iCalendar file", content = @Content(mediaType = "text/calendar"))
     ResponseEntity<byte[]> calendar(@PathVariable String id) {
         byte[] file = calendar.file(access.visible(Ids.of(id))).getBytes(StandardCharsets.UTF_8);
         return ResponseEntity.ok()

@@ -77,8 +77,16 @@ class ApiDescription {
                                         .type(SecurityScheme.Type.HTTP)
                                         .scheme("basic")
                                         .description("Name and password, for POST /api/tokens only"))
-                        .addSchemas(ApiConventions.PROBLEM, problem()))
+                        .addSchemas(ApiConventions.PROBLEM, problem())
+                        .addSchemas("AskedProjects", releasedProjectFilter()))
                 .addSecurityItem(new SecurityRequirement().addList(BEARER));
+    }
+
+    /** No operation uses it, but released schema names are permanent. */
+    private static Schema<?> releasedProjectFilter() {
+        Schema<?> filter = new ObjectSchema().deprecated(true).description("Use the query parameters of GET /api/projects");
+        List.of("initiative", "stage", "status", "kind").forEach(it -> filter.addProperty(it, new StringSchema()));
+        return filter;
     }
 
     private static Schema<?> problem() {
@@ -88,14 +96,19 @@ class ApiDescription {
                 .addProperty("status", new IntegerSchema())
                 .addProperty("detail", new StringSchema().description("What happened and how to fix it"))
                 .addProperty("instance", new StringSchema())
+                .addProperty("reference", new StringSchema().description("Identifies a server error in the log"))
+                .addProperty("retryAfter", new IntegerSchema().description("Seconds to wait after status 429"))
                 .addProperty(
                         "errors",
                         new ArraySchema()
                                 .items(new ObjectSchema()
                                         .addProperty("field", new StringSchema())
                                         .addProperty("code", new StringSchema())
-                                        .addProperty("message", new StringSchema()))
-                                .description("The validation errors of a form-invalid problem"));
+                                        .addProperty("message", new StringSchema())
+                                        .required(List.of("field", "code", "message")))
+                                .description("The validation errors of a form-invalid problem"))
+                .additionalProperties(true)
+                .required(List.of("type", "title", "status", "detail"));
     }
 
     /** Names that stay when classes and methods around them do not move, and the refusals that each may answer with. */
@@ -156,6 +169,10 @@ class ApiDescription {
     }
 
     private static String id(HandlerMethod handler) {
+        var declared = handler.getMethodAnnotation(io.swagger.v3.oas.annotations.Operation.class);
+        if (declared != null && !declared.operationId().isEmpty()) {
+            return declared.operationId();
+        }
         String type = handler.getBeanType().getSimpleName().replaceAll("(Api|Page|Pages)$", "");
         return Character.toLowerCase(type.charAt(0)) + type.substring(1) + "_"
                 + handler.getMethod().getName();

@@ -1,5 +1,6 @@
 package org.hito.workflow.task;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 public class StartDrafts {
 
     /** A draft and when it was kept. */
+    @Schema(name = "FormDraft")
     public record Draft(ObjectNode data, Instant savedAt) {}
 
     private final FormCommands forms;

@@ -1,6 +1,9 @@
 package org.hito.assurance.desk.web;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +36,7 @@ class EventLogApi {
     @Operation(
             summary = "Export the audit log as an OCEL 2.0 event log",
             description = "Covers one initiative or, for auditors, all streams. `from` and `to` are inclusive dates.")
+    @ApiResponse(responseCode = "200", description = "The event log", content = @Content(schema = @Schema(implementation = OcelLog.class)))
     void events(
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,

@@ -1,9 +1,6 @@
 package org.hito.briefing.pack.web;
 
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -44,13 +41,6 @@ class PackDownload {
 
     @GetMapping("/api/sessions/{id}/pack.pdf")
     @ExpensiveExport
-    @ApiResponse(
-            responseCode = "200",
-            description = "OK",
-            content =
-                    @Content(
-                            mediaType = MediaType.APPLICATION_PDF_VALUE,
-                            schema = @Schema(type = "string", format = "byte")))
     @Operation(summary = "Download the meeting pack of a session")
     void meetingPack(@PathVariable String id, HttpServletResponse response) throws IOException {
         send(access.visible(Ids.of(id)), response);

@@ -1,6 +1,8 @@
 package org.hito.council.decision.web;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.List;
@@ -60,6 +62,7 @@ class DecisionApi {
     @Operation(
             summary = "Export decisions as CSV or PDF",
             description = "The CSV file has all matching decisions. The PDF has the newest 500.")
+    @ApiResponse(responseCode = "200", description = "The decisions in the requested format", content = {@Content(mediaType = "text/csv"), @Content(mediaType = "application/pdf")})
     void export(
             @RequestParam(defaultValue = "csv") String format,
             @ParameterObject @ModelAttribute AskedDecisions asked,

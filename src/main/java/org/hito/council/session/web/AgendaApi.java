@@ -1,9 +1,6 @@
 package org.hito.council.session.web;
 
 import io.swagger.v3.oas.annotations.Operation;
-import io.swagger.v3.oas.annotations.media.Content;
-import io.swagger.v3.oas.annotations.media.Schema;
-import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.Optional;
@@ -12,6 +9,7 @@ import org.hito.council.session.AgendaPapers;
 import org.hito.council.session.KeepPapers;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
+import org.hito.document.ReturnsUploadedFile;
 import org.hito.platform.Ids;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -46,10 +44,7 @@ class AgendaApi {
     }
 
     @GetMapping({"/api/sessions/{id}/papers/{paper}", "/sessions/{id}/papers/{paper}"})
-    @ApiResponse(
-            responseCode = "200",
-            description = "OK",
-            content = @Content(mediaType = "*/*", schema = @Schema(type = "string", format = "byte")))
+    @ReturnsUploadedFile
     @Operation(summary = "Download a file of an agenda point")
     void paper(@PathVariable String id, @PathVariable String paper, HttpServletResponse response) throws IOException {
         papers.download(keep.readable(seen(id), Ids.of(paper))).send(response);

@@ -1,6 +1,7 @@
 package org.hito.council.session.web;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.Optional;
 import org.hito.command.Target;
@@ -11,6 +12,7 @@ import org.hito.council.session.SessionList;
 import org.hito.council.session.SessionStatus;
 import org.hito.council.session.process.RecordAttendance;
 import org.hito.council.session.process.RecordShowOfHands;
+import org.hito.form.FormDefinition;
 import org.hito.form.FormSchema;
 import org.hito.platform.Constants;
 import org.hito.platform.Ids;
@@ -31,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 class SessionApi {
 
     /** A form that an act takes, with what it begins with. */
-    record FormOfAct(ObjectNode schema, ObjectNode data) {
+    record FormOfAct(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {
 
         static FormOfAct of(FormSchema schema, ObjectNode data) {
             return new FormOfAct(schema.json(), data);

@@ -21,6 +21,7 @@ import org.hito.spreadsheet.upload.UploadedFile;
 import org.hito.workflow.task.FormCommands;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.annotations.ParameterObject;
+import org.springframework.http.MediaType;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -99,7 +100,7 @@ class ArrivalSheetPages {
         return "redirect:/initiatives/brought-in";
     }
 
-    @PostMapping("/api/initiatives/brought-in/file")
+    @PostMapping(path = "/api/initiatives/brought-in/file", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @NotACommand(NotACommand.Reason.UPLOAD)
     @ResponseBody
     @Operation(

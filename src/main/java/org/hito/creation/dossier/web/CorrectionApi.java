@@ -1,11 +1,12 @@
 package org.hito.creation.dossier.web;
 
 import io.swagger.v3.oas.annotations.Operation;
-import java.util.Map;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.UUID;
 import org.hito.command.NotACommand;
 import org.hito.command.SentForm;
 import org.hito.creation.dossier.Corrections;
+import org.hito.form.FormDefinition;
 import org.hito.platform.Ids;
 import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.TaskForms;
@@ -23,7 +24,9 @@ import tools.jackson.databind.node.ObjectNode;
 class CorrectionApi {
 
     /** @param data the answers that stand */
-    record CorrectionForm(ObjectNode schema, ObjectNode data) {}
+    record CorrectionForm(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {}
+
+    record CorrectionResult(boolean corrected) {}
 
     private final Corrections corrections;
     private final FormSubmission submission;
@@ -45,11 +48,11 @@ class CorrectionApi {
     @Operation(
             summary = "Correct a section of a dossier",
             description = "Send all answers, with the reason in `correctionGrounds`.")
-    Map<String, Boolean> correct(@PathVariable String id, @PathVariable String form, @RequestBody SentForm sent) {
+    CorrectionResult correct(@PathVariable String id, @PathVariable String form, @RequestBody SentForm sent) {
         UUID initiative = Ids.ofInitiative(id);
         // Whoever may not correct it does not learn that something else was wrong.
         corrections.handed(initiative, form);
         corrections.execute(initiative, form, submission.data(sent, form));
-        return Map.of("corrected", true);
+        return new CorrectionResult(true);
     }
 }

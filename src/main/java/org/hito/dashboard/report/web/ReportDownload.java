@@ -1,6 +1,8 @@
 package org.hito.dashboard.report.web;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -62,6 +64,7 @@ class ReportDownload {
     @Operation(
             summary = "Download the portfolio report as a PDF or a workbook",
             description = "The default period is the last month.")
+    @ApiResponse(responseCode = "200", description = "The report in the requested format", content = {@Content(mediaType = "application/pdf"), @Content(mediaType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")})
     ResponseEntity<byte[]> report(
             @RequestParam(defaultValue = "pdf") String format,
             @RequestParam(required = false) @Nullable String q,

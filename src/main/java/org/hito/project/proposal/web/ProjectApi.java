@@ -10,6 +10,7 @@ import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectSummary;
 import org.hito.project.register.web.AskedProjects;
 import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -30,7 +31,7 @@ class ProjectApi {
     @GetMapping("/api/projects")
     @Operation(summary = "List projects")
     PageOf<ProjectSummary> list(
-            AskedProjects asked,
+            @ParameterObject AskedProjects asked,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         int rows = PageLimit.of(limit);

@@ -1,6 +1,9 @@
 package org.hito.workflow.engine.web;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import org.hito.platform.NotFound;
@@ -29,6 +32,7 @@ class ModelApi {
     @Timeless
     @GetMapping({"/api/models/{definitionId}", "/models/{definitionId}"})
     @Operation(summary = "Download a process model as BPMN XML")
+    @ApiResponse(responseCode = "200", description = "The model", content = @Content(mediaType = "application/xml", schema = @Schema(implementation = String.class)))
     ResponseEntity<String> xml(
             @PathVariable String definitionId,
             @RequestParam(required = false) @Nullable Integer version,

@@ -1,0 +1,70 @@
+package org.hito.testing;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.springframework.boot.test.context.TestComponent;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.test.context.TestContext;
+import org.springframework.test.context.TestExecutionListener;
+import org.springframework.web.filter.OncePerRequestFilter;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Validates the API responses of every {@link HitoTest} against {@code src/docs/openapi.json}, through MockMvc or a real server. */
+@TestComponent
+@Order(Ordered.HIGHEST_PRECEDENCE)
+class ResponseValidation extends OncePerRequestFilter {
+
+    private static final Path DOCUMENT = Path.of("src/docs/openapi.json");
+    private static final ApiContract CONTRACT = new ApiContract(JsonMapper.shared().readTree(DOCUMENT));
+    private static final Set<String> VIOLATIONS = new ConcurrentSkipListSet<>();
+
+    @Override
+    protected boolean shouldNotFilter(HttpServletRequest request) {
+        return !request.getRequestURI().startsWith(request.getContextPath() + "/api/");
+    }
+
+    @Override
+    protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws ServletException, IOException {
+        CopiedResponse copied = new CopiedResponse(response);
+        chain.doFilter(request, copied);
+        // After sendError, the container writes the body in a later dispatch.
+        boolean errorPending = response.getStatus() >= 400 && response.getContentType() == null;
+        if (!errorPending && !request.isAsyncStarted()) {
+            String path = request.getRequestURI().substring(request.getContextPath().length());
+            VIOLATIONS.addAll(CONTRACT.violations(new ApiContract.Response(
+                    request.getMethod(), path, response.getStatus(), response.getContentType(), copied.body())));
+        }
+    }
+
+    /** Fails the test that received an invalid response. The filter cannot, because it may run on a server thread. */
+    static class Listener implements TestExecutionListener {
+
+        @Override
+        public void afterTestMethod(TestContext test) {
+            failOnViolations();
+        }
+
+        @Override
+        public void afterTestClass(TestContext test) {
+            failOnViolations();
+        }
+    }
+
+    static void failOnViolations() {
+        List<String> found = List.copyOf(VIOLATIONS);
+        found.forEach(VIOLATIONS::remove);
+        if (!found.isEmpty()) {
+            throw new AssertionError("Responses differ from " + DOCUMENT + ":\n  " + String.join("\n  ", found)
+                    + "\nCorrect the response or its declaration, then run: mvn test -Dtest=OpenApiTest -Dopenapi.write=true");
+        }
+    }
+}
