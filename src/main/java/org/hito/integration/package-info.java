@@ -4,6 +4,8 @@
             "audit",
             "audit :: *",
             "command",
+            "dashboard",
+            "form",
             "identity",
             "identity :: *",
             "initiative",
