@@ -1,5 +1,6 @@
 package org.hito.integration.event;
 
+import org.hito.platform.BadInput;
 import java.util.List;
 import java.util.Locale;
 import org.hito.audit.record.PublishedEvents;
@@ -26,6 +27,19 @@ public class EventTypes {
                 .flatMap(it -> it.sources().stream())
                 .map(Source::type)
                 .sorted()
+                .toList();
+    }
+
+    /** The types that match any of the patterns, or all types if there is none. A pattern without a match is an error. */
+    public List<String> matching(List<String> patterns) {
+        List<String> names = names();
+        for (String pattern : patterns) {
+            if (names.stream().noneMatch(it -> matches(pattern, it))) {
+                throw new BadInput("problem.event-type-unknown", pattern);
+            }
+        }
+        return names.stream()
+                .filter(type -> patterns.isEmpty() || patterns.stream().anyMatch(it -> matches(it, type)))
                 .toList();
     }
 
