@@ -46,6 +46,8 @@ class KeptTablesTest {
             "inbox_saved_filter",
             "inbox_start_draft",
             "integration_event",
+            "integration_delivery",
+            "integration_webhook",
             "invitation",
             "keeping_gone",
             "modelling_bulk_item",
