@@ -2,6 +2,7 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.hito.testing.WebhookReceiver;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,13 +13,16 @@ class KilledApplicationIT {
 
     @Test
     void whatWasAnsweredIsInForceAndNothingIsThereTwice() throws Exception {
-        try (MortalApplication application = new MortalApplication()) {
+        try (WebhookReceiver receiver = new WebhookReceiver();
+                MortalApplication application = new MortalApplication()) {
             application.start();
             ApiClient client = application.client();
+            KilledAmongWebhooks webhooks = new KilledAmongWebhooks(client, receiver);
             KilledAmongTasks tasks = new KilledAmongTasks(client);
             KilledAmongGates gates = new KilledAmongGates(client);
             KilledAmongVotes votes = new KilledAmongVotes(client);
             KilledAmongActors actors = new KilledAmongActors(client);
+            webhooks.awaitFailedAttempt();
 
             UntilKilled first = new UntilKilled();
             actors.bring("MatadaA");
@@ -30,6 +34,7 @@ class KilledApplicationIT {
             first.goOn();
             actors.confirm(first, 1);
             first.kill(application);
+            webhooks.restoreReceiver();
 
             application.start();
             tasks.mustHold();
@@ -47,6 +52,7 @@ class KilledApplicationIT {
             application.start();
             actors.mustHold();
             votes.mustHaveClosed();
+            webhooks.mustHaveEveryEvent();
             assertThat(client.anonymous("GET", "/actuator/health").status()).isEqualTo(200);
             application.mustEndInOrder();
         }

@@ -1,10 +1,12 @@
 package org.hito.testing;
 
+import java.net.URL;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
@@ -31,6 +33,7 @@ class FreshDatabase implements ApplicationContextInitializer<ConfigurableApplica
         TestPostgres.Database database = TestPostgres.fresh();
         String folder = "target/test-data/" + ProcessHandle.current().pid() + "-" + CONTEXTS.incrementAndGet();
         String jobs = context.getEnvironment().getProperty("hito.test.jobs", "false");
+        TestPropertyValues.of("hito.webhooks.scheduled=" + jobs).applyTo(context);
         context.getEnvironment()
                 .getPropertySources()
                 .addFirst(new MapPropertySource(

@@ -80,7 +80,9 @@ class MetricsPortIT {
                             "hito_request_errors_total",
                             "hito_request_seconds_total",
                             "hito_requests_total",
-                            "hito_trail_alarms");
+                            "hito_trail_alarms",
+                            "hito_webhooks_failing",
+                            "hito_webhooks_undelivered");
         } finally {
             metrics.close();
         }

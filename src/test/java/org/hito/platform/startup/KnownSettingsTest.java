@@ -25,7 +25,7 @@ class KnownSettingsTest {
             Pattern.compile("(?:\\$\\{|(?<!\\.builder\\()\")(hito(?:\\.[a-z0-9-]+)+)[\"}:]");
 
     /** Strings that look like settings and are none. */
-    private static final Pattern OTHER = Pattern.compile("hito\\.(passkey|lock|conf|ics|jar|xlsx|zip)");
+    private static final Pattern OTHER = Pattern.compile("hito\\.(passkey|webhook\\.test|lock|conf|ics|jar|xlsx|zip)");
 
     @Test
     void everySettingThatTheCodeReadsIsKnown() throws IOException {

@@ -1,0 +1,101 @@
+package org.hito.integration.webhook;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.integration.event.Event;
+import org.hito.integration.event.EventFeed;
+import org.hito.integration.event.EventTypes;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Turns new events into deliveries, and records the results of attempts. */
+@Component
+class DeliveryQueue {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeliveryQueue.class);
+    private static final int BATCH = 200;
+
+    private final EventFeed feed;
+    private final WebhookMessages messages;
+    private final WebhookTable webhooks;
+    private final WebhookDeliveryTable deliveries;
+    private final TransactionTemplate transaction;
+    private final Clock clock;
+
+    DeliveryQueue(EventFeed feed, WebhookMessages messages, WebhookTable webhooks, WebhookDeliveryTable deliveries, TransactionTemplate transaction, Clock clock) {
+        this.feed = feed;
+        this.messages = messages;
+        this.webhooks = webhooks;
+        this.deliveries = deliveries;
+        this.transaction = transaction;
+        this.clock = clock;
+    }
+
+    /** Queues the next events of the feed. Webhooks at the same position share one read. */
+    void fill(List<Webhook> all) {
+        all.stream().collect(Collectors.groupingBy(Webhook::feedPosition)).forEach((position, group) -> {
+            List<Event> events = feed.after(position, BATCH);
+            if (!events.isEmpty()) {
+                group.forEach(webhook -> transaction.executeWithoutResult(status -> enqueue(webhook, events)));
+            }
+        });
+    }
+
+    private void enqueue(Webhook webhook, List<Event> events) {
+        if (!webhooks.advance(webhook, events.get(events.size() - 1).position())) {
+            return;
+        }
+        Instant now = clock.instant();
+        for (Event event : events) {
+            if (webhook.types().stream().anyMatch(pattern -> EventTypes.matches(pattern, event.type()))) {
+                deliveries.add(webhook.id(), messages.of(webhook, event), now);
+            }
+        }
+    }
+
+    /** Does nothing if the webhook was deleted during the attempt. */
+    void record(UUID webhookId, WebhookDelivery delivery, Attempt attempt) {
+        transaction.executeWithoutResult(status -> webhooks.lock(webhookId).ifPresent(webhook -> {
+            Instant now = clock.instant();
+            Instant retryAt = RetrySchedule.nextAttempt(Objects.requireNonNullElse(delivery.failingSince(), now), now);
+            deliveries.recordAttempt(delivery.id(), attempt, now, retryAt);
+            if (attempt.succeeded()) {
+                endOutage(webhook);
+            } else {
+                continueOutage(webhook, attempt, now);
+            }
+        }));
+    }
+
+    /** Logs a test message, which is not retried. The caller has locked the webhook. */
+    WebhookDelivery recordTest(Webhook webhook, WebhookMessages.Message message, Attempt attempt) {
+        if (attempt.succeeded()) {
+            endOutage(webhook);
+        }
+        Instant now = clock.instant();
+        return deliveries.recordAttempt(deliveries.add(webhook.id(), message, now), attempt, now, null);
+    }
+
+    private void continueOutage(Webhook webhook, Attempt attempt, Instant now) {
+        Instant since = webhook.failingSince();
+        if (since == null) {
+            LOG.warn("{} is failing: {}", webhook, attempt);
+            since = now;
+        }
+        webhooks.markFailing(webhook.id(), since, RetrySchedule.nextProbe(since, now));
+    }
+
+    private void endOutage(Webhook webhook) {
+        Instant since = webhook.failingSince();
+        if (since != null) {
+            webhooks.markRecovered(webhook.id());
+            deliveries.releaseBacklog(webhook.id(), since);
+        }
+    }
+}

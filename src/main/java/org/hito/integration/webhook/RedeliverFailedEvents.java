@@ -1,0 +1,34 @@
+package org.hito.integration.webhook;
+
+import org.hito.audit.Trail;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.platform.Permission;
+
+/** Queues every event whose latest attempt failed for an attempt now. */
+@CommandRoute(name = "redeliver-failed-events", summary = "Send all failed deliveries of a webhook again", page = "/webhooks/{id}/redeliver", may = "redeliver", notice = "webhooks.redelivered")
+public class RedeliverFailedEvents implements ButtonCommand<Webhook, None> {
+
+    private final Webhooks webhooks;
+    private final WebhookDeliveryTable deliveries;
+    private final Trail trail;
+
+    RedeliverFailedEvents(Webhooks webhooks, WebhookDeliveryTable deliveries, Trail trail) {
+        this.webhooks = webhooks;
+        this.deliveries = deliveries;
+        this.trail = trail;
+    }
+
+    @Override
+    public Permission permission(Webhook webhook) {
+        return webhooks.permission();
+    }
+
+    @Override
+    public None execute(Webhook webhook) {
+        int count = deliveries.restartFailed(webhook.id());
+        trail.record(webhook.auditEntry(WebhookRecords.REDELIVERED).with("count", count));
+        return None.NONE;
+    }
+}

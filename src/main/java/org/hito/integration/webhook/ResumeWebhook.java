@@ -1,0 +1,39 @@
+package org.hito.integration.webhook;
+
+import org.hito.audit.Trail;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.None;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/** Ends a pause and sends all undelivered events. */
+@CommandRoute(name = "resume-webhook", summary = "Resume a paused webhook and send its undelivered events", page = "/webhooks/{id}/resume", may = "resume", notice = "webhooks.resumed")
+public class ResumeWebhook implements ButtonCommand<Webhook, None> {
+
+    private final Webhooks webhooks;
+    private final WebhookTable table;
+    private final WebhookDeliveryTable deliveries;
+    private final Trail trail;
+
+    ResumeWebhook(Webhooks webhooks, WebhookTable table, WebhookDeliveryTable deliveries, Trail trail) {
+        this.webhooks = webhooks;
+        this.table = table;
+        this.deliveries = deliveries;
+        this.trail = trail;
+    }
+
+    @Override
+    public Permission permission(Webhook webhook) {
+        return webhooks.permission().unless(!webhook.paused(), () -> StateMoved.slip("problem.webhook-not-paused"));
+    }
+
+    @Override
+    public None execute(Webhook webhook) {
+        table.setPaused(webhook.id(), false);
+        // Otherwise the pause would use up the time for retries.
+        deliveries.restartFailed(webhook.id());
+        trail.record(webhook.auditEntry(WebhookRecords.RESUMED));
+        return None.NONE;
+    }
+}

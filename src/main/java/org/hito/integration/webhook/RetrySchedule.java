@@ -1,0 +1,32 @@
+package org.hito.integration.webhook;
+
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when to try again. The pause grows with the time since the first failure, so a short outage causes a short delay. */
+final class RetrySchedule {
+
+    private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(2);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+    private static final Duration RETRY_FOR = Duration.ofDays(7);
+    private static final Duration LONG_OUTAGE = Duration.ofMinutes(2);
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(30);
+
+    private RetrySchedule() {}
+
+    /** The next attempt of a delivery that has just failed, or null if its retries have ended. */
+    static @Nullable Instant nextAttempt(Instant deliveryFailingSince, Instant now) {
+        Duration elapsed = Duration.between(deliveryFailingSince, now);
+        if (elapsed.compareTo(RETRY_FOR) >= 0) {
+            return null;
+        }
+        Duration pause = SHORTEST_PAUSE.plus(elapsed.dividedBy(4));
+        return now.plus(pause.compareTo(LONGEST_PAUSE) < 0 ? pause : LONGEST_PAUSE);
+    }
+
+    /** The earliest retry of any delivery of a webhook. A dead receiver gets single probes instead of its whole backlog. */
+    static Instant nextProbe(Instant webhookFailingSince, Instant now) {
+        return now.isBefore(webhookFailingSince.plus(LONG_OUTAGE)) ? now : now.plus(PROBE_INTERVAL);
+    }
+}

@@ -1,0 +1,51 @@
+package org.hito.integration.webhook;
+
+import org.hito.audit.Trail;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.command.Target;
+import org.hito.platform.Permission;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Sends a test message at once, even to a paused webhook, and waits for the result. */
+@CommandRoute(name = "send-test-event", summary = "Send a test event to a webhook and return the result", page = "/webhooks/{id}/test", may = "test", notice = "webhooks.test.delivered", transactional = false)
+public class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
+
+    private final Webhooks webhooks;
+    private final WebhookMessages messages;
+    private final WebhookClient client;
+    private final DeliveryQueue queue;
+    private final Trail trail;
+    private final TransactionTemplate transaction;
+
+    SendTestEvent(Webhooks webhooks, WebhookMessages messages, WebhookClient client, DeliveryQueue queue, Trail trail, TransactionTemplate transaction) {
+        this.webhooks = webhooks;
+        this.messages = messages;
+        this.client = client;
+        this.queue = queue;
+        this.trail = trail;
+        this.transaction = transaction;
+    }
+
+    @Override
+    public Permission permission(Webhook webhook) {
+        return webhooks.permission();
+    }
+
+    @Override
+    public WebhookDelivery execute(Webhook webhook) {
+        WebhookMessages.Message message = messages.test(webhook);
+        Attempt attempt = client.post(webhook, message.id(), message.body());
+        return transaction.execute(status -> {
+            WebhookDelivery delivery = queue.recordTest(webhooks.lock(Target.of(webhook.id())), message, attempt);
+            trail.record(webhook.auditEntry(WebhookRecords.TESTED));
+            return delivery;
+        });
+    }
+
+    @Override
+    public Redirect redirect(Webhook webhook, WebhookDelivery result, Redirect standard) {
+        return result.failure() == null ? standard : standard.notice("DeliveryFailure." + result.failure(), "bad");
+    }
+}

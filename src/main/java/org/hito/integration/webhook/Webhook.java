@@ -1,0 +1,48 @@
+package org.hito.integration.webhook;
+
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.TrailEntry;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A receiver of events, with its credentials. Pages and the API show a {@link WebhookView} instead.
+ *
+ * @param types event types, or patterns that end in a star
+ * @param feedPosition the last event that was queued or skipped
+ * @param failingSince the first failure after the last success
+ */
+public record Webhook(
+        UUID id,
+        String name,
+        String url,
+        String secret,
+        List<String> types,
+        WebhookFormat format,
+        boolean paused,
+        Instant createdAt,
+        long feedPosition,
+        @Nullable Instant failingSince) {
+
+    /** The scheme, host and port. The rest of the URL may be a credential. */
+    String origin() {
+        URI uri = URI.create(url);
+        return uri.getScheme() + "://" + uri.getRawAuthority();
+    }
+
+    String page() {
+        return "/webhooks/" + id;
+    }
+
+    TrailEntry auditEntry(String event) {
+        return TrailEntry.of(AuditStream.SYSTEM, event).with("webhook", id.toString()).with("address", origin());
+    }
+
+    @Override
+    public String toString() {
+        return "Webhook " + id + " to " + origin();
+    }
+}

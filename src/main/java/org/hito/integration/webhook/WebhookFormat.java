@@ -1,0 +1,19 @@
+package org.hito.integration.webhook;
+
+/** What the body of a delivery contains. */
+public enum WebhookFormat {
+    /** The event as the feed returns it. */
+    CLOUDEVENTS("application/cloudevents+json"),
+    /** A short notice for a Microsoft Teams workflow. */
+    TEAMS("application/json");
+
+    private final String mediaType;
+
+    WebhookFormat(String mediaType) {
+        this.mediaType = mediaType;
+    }
+
+    String contentType() {
+        return mediaType + "; charset=utf-8";
+    }
+}

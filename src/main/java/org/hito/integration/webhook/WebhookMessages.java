@@ -1,0 +1,77 @@
+package org.hito.integration.webhook;
+
+import java.time.Clock;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.integration.event.CloudEvents;
+import org.hito.integration.event.Event;
+import org.hito.integration.event.EventTypes;
+import org.hito.platform.web.Phrases;
+import org.hito.platform.web.PublicUrl;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Writes an event in the format of a webhook. */
+@Component
+class WebhookMessages {
+
+    static final String TEST_TYPE = "hito.webhook.test";
+
+    record Message(String id, String type, String body) {}
+
+    private final CloudEvents cloudEvents;
+    private final EventTypes types;
+    private final PublicUrl url;
+    private final Phrases phrases;
+    private final JsonMapper json;
+    private final Clock clock;
+
+    WebhookMessages(CloudEvents cloudEvents, EventTypes types, PublicUrl url, Phrases phrases, JsonMapper json, Clock clock) {
+        this.cloudEvents = cloudEvents;
+        this.types = types;
+        this.url = url;
+        this.phrases = phrases;
+        this.json = json;
+        this.clock = clock;
+    }
+
+    Message of(Webhook webhook, Event event) {
+        String body = switch (webhook.format()) {
+            case CLOUDEVENTS -> cloudEvents.json(event);
+            case TEAMS -> teamsMessage(event);
+        };
+        return new Message(event.id().toString(), event.type(), body);
+    }
+
+    /** An event that is not part of the feed. */
+    Message test(Webhook webhook) {
+        Map<String, String> ids = Map.of("webhook", webhook.id().toString());
+        return of(webhook, new Event(0, UUID.randomUUID(), TEST_TYPE, clock.instant(), ids, webhook.page()));
+    }
+
+    /** An Adaptive Card with only a label and a link, because a channel's members may not be allowed to read the record. */
+    private String teamsMessage(Event event) {
+        ObjectNode message = json.createObjectNode().put("type", "message");
+        ObjectNode card = message.putArray("attachments")
+                .addObject()
+                .put("contentType", "application/vnd.microsoft.card.adaptive")
+                .putObject("content")
+                .put("$schema", "http://adaptivecards.io/schemas/adaptive-card.json")
+                .put("type", "AdaptiveCard")
+                .put("version", "1.2");
+        card.putArray("body")
+                .addObject()
+                .put("type", "TextBlock")
+                .put("text", types.label(event.type(), LocaleContextHolder.getLocale()))
+                .put("weight", "Bolder")
+                .put("wrap", true);
+        card.putArray("actions")
+                .addObject()
+                .put("type", "Action.OpenUrl")
+                .put("title", phrases.say("webhooks.teams.open", Map.of()))
+                .put("url", url.of(event.path()));
+        return json.writeValueAsString(message);
+    }
+}

@@ -1,0 +1,63 @@
+package org.hito.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.hito.testing.WebhookReceiver;
+import org.hito.testing.WebhookReceiver.Request;
+import tools.jackson.databind.JsonNode;
+
+/** A receiver is down while Hito is killed, and Hito is killed again after it has returned. It ends up with every event of the feed. */
+class KilledAmongWebhooks {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(3);
+
+    private final ApiClient client;
+    private final WebhookReceiver receiver;
+    private final String secret;
+    private String cursor = "";
+    private int lostRequests;
+
+    KilledAmongWebhooks(ApiClient client, WebhookReceiver receiver) {
+        this.client = client;
+        this.receiver = receiver;
+        receiver.goDown();
+        secret = client.post("admin", "/api/webhooks", Map.of("url", receiver.url())).must(201).body().path("secret").asString();
+        // Skips the events of the demonstration.
+        pollFeed();
+    }
+
+    void awaitFailedAttempt() {
+        await().atMost(PATIENCE).until(() -> !receiver.requests().isEmpty());
+    }
+
+    /** Call it while Hito is dead, so that all later requests are accepted. */
+    void restoreReceiver() {
+        receiver.answer(204);
+        lostRequests = receiver.requests().size();
+    }
+
+    void mustHaveEveryEvent() throws Exception {
+        List<JsonNode> events = pollFeed();
+        assertThat(events).extracting(it -> it.path("type").asString()).contains("hito.task.completed", "hito.vote.closed");
+        await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1)).untilAsserted(() ->
+                assertThat(receiver.requests().stream().skip(lostRequests).map(Request::json)).containsAll(events));
+        List<Request> requests = receiver.requests();
+        requests.get(requests.size() - 1).verify(secret);
+    }
+
+    private List<JsonNode> pollFeed() {
+        List<JsonNode> events = new ArrayList<>();
+        JsonNode page;
+        do {
+            page = client.get("auditor", "/api/events?limit=200&after=" + cursor).must(200).body();
+            page.path("items").forEach(events::add);
+            cursor = page.path("next").asString();
+        } while (!page.path("items").isEmpty());
+        return events;
+    }
+}
