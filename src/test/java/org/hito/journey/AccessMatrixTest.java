@@ -313,6 +313,7 @@ class AccessMatrixTest {
         table.put("/api/audit", List.of(403, 200, 403, 403, 403, 403, 403, 403, 403));
         table.put("/api/audit/streams", List.of(403, 200, 403, 403, 403, 403, 403, 403, 403));
         table.put("/api/notices", List.of(200, 200, 200, 200, 200, 200, 200, 200, 200));
+        table.put("/api/webhooks", List.of(200, 403, 403, 403, 403, 403, 403, 403, 403));
         table.put("/api/people", List.of(200, 200, 403, 403, 403, 403, 403, 403, 403));
 
         table.forEach((path, expected) -> {
