@@ -44,8 +44,8 @@ class InvitationListApi {
             @RequestParam MultipartFile file,
             @Parameter(
                             description =
-                                    "What each column holds, from the left, with nothing for one that is not used; without this"
-                                            + " the headings say it. NAME, SURNAME and EMAIL may be repeated")
+                                    "The field of each column, from left to right; empty for an unused column. By default"
+                                            + " the headings decide. NAME, SURNAME and EMAIL may be repeated")
                     @RequestParam(required = false)
                     @Nullable
                     List<@Nullable PeopleColumn> columns,

@@ -52,14 +52,14 @@ class ImportApi {
             description = "Nothing is registered yet. The upload replaces your previous unconfirmed file.")
     ResponseEntity<ImportJson.Read> preview(
             @RequestParam MultipartFile file,
-            @Parameter(description = "Of all lines, where no column of the file tells it")
+            @Parameter(description = "The value for all rows, if the file has no such column")
                     @RequestParam(required = false)
                     @Nullable
                     ActorKind kind,
             @Parameter(
                             description =
-                                    "What each column holds, from the left, with nothing for one that is not used; without this"
-                                            + " the headings say it")
+                                    "The field of each column, from left to right; empty for an unused column. By default"
+                                            + " the headings decide")
                     @RequestParam(required = false)
                     @Nullable
                     List<@Nullable Column> columns,
