@@ -12,6 +12,7 @@ import org.hito.platform.NotAllowed;
 import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.StuckJobs;
+import org.hito.workflow.external.ExternalTasks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
@@ -25,13 +26,15 @@ public class Incidents {
     private final Models models;
     private final People people;
     private final MessageSource texts;
+    private final ExternalTasks externalTasks;
 
-    Incidents(StuckJobs jobs, ModelIncidents modelIncidents, Models models, People people, MessageSource texts) {
+    Incidents(StuckJobs jobs, ModelIncidents modelIncidents, Models models, People people, MessageSource texts, ExternalTasks externalTasks) {
         this.jobs = jobs;
         this.modelIncidents = modelIncidents;
         this.models = models;
         this.people = people;
         this.texts = texts;
+        this.externalTasks = externalTasks;
     }
 
     /**
@@ -39,7 +42,7 @@ public class Incidents {
      * @param step its label there
      * @param reason in words
      * @param retryable false if the model must be fixed, after which the user repeats the step
-     * @param initiative the initiative that a faulty model blocks
+     * @param initiative the initiative that a faulty model or an external task blocks
      */
     public record Incident(
             String id,
@@ -66,7 +69,10 @@ public class Incidents {
                         true,
                         null,
                         null));
-        return Stream.concat(stuck, modelIncidents.open().stream().map(it -> describe(it, language)))
+        Stream<Incident> external = externalTasks.stuck(language).stream()
+                .map(it -> new Incident(it.id(), it.process(), it.step(), it.since(), it.reason(), true, it.initiative(), it.initiativeName()));
+        return Stream.of(stuck, external, modelIncidents.open().stream().map(it -> describe(it, language)))
+                .flatMap(it -> it)
                 .toList();
     }
 

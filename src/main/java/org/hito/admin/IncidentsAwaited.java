@@ -6,6 +6,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.StuckJobs;
+import org.hito.workflow.external.ExternalTasks;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
@@ -17,17 +18,19 @@ class IncidentsAwaited implements AwaitedActs {
     private final StuckJobs jobs;
     private final ModelIncidents modelIncidents;
     private final People people;
+    private final ExternalTasks externalTasks;
 
-    IncidentsAwaited(StuckJobs jobs, ModelIncidents modelIncidents, People people) {
+    IncidentsAwaited(StuckJobs jobs, ModelIncidents modelIncidents, People people, ExternalTasks externalTasks) {
         this.jobs = jobs;
         this.modelIncidents = modelIncidents;
         this.people = people;
+        this.externalTasks = externalTasks;
     }
 
     @Override
     public List<AwaitedAct> mine() {
         int stuck = people.current().has(Role.ADMINISTRATOR)
-                ? jobs.all().size() + modelIncidents.open().size()
+                ? jobs.all().size() + modelIncidents.open().size() + externalTasks.countStuck()
                 : 0;
         return stuck == 0
                 ? List.of()

@@ -12,9 +12,10 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
 import org.hito.workflow.engine.StuckJobs;
+import org.hito.workflow.external.ExternalTasks;
 import org.springframework.http.HttpStatus;
 
-/** Retries a process step that has failed too often. The subject is the id of the step's job. */
+/** Retries a process step that has failed too often. The subject is the id of the step's job or external task. */
 @CommandRoute(
         name = "retry-incident",
         summary = "Retry a failed process step",
@@ -27,11 +28,13 @@ public class RetryIncident implements ButtonCommand<String, None>, SubjectLoader
     private final StuckJobs jobs;
     private final People people;
     private final Trail trail;
+    private final ExternalTasks externalTasks;
 
-    RetryIncident(StuckJobs jobs, People people, Trail trail) {
+    RetryIncident(StuckJobs jobs, People people, Trail trail, ExternalTasks externalTasks) {
         this.jobs = jobs;
         this.people = people;
         this.trail = trail;
+        this.externalTasks = externalTasks;
     }
 
     @Override
@@ -51,7 +54,9 @@ public class RetryIncident implements ButtonCommand<String, None>, SubjectLoader
 
     @Override
     public None execute(String job) {
-        jobs.retry(job);
+        if (!externalTasks.retry(job)) {
+            jobs.retry(job);
+        }
         trail.record(TrailEntry.of(AuditStream.SYSTEM, "upkeep.retried").with("job", job));
         return None.NONE;
     }

@@ -6,7 +6,7 @@ import org.hito.admin.Incidents;
 import org.hito.admin.RetryIncident;
 import org.hito.command.Commands;
 import org.hito.platform.database.DiskRoom;
-import org.hito.workflow.engine.ExternalTasks;
+import org.hito.workflow.external.ExternalTasks;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -36,7 +36,7 @@ class IncidentPages {
         List<Incidents.Incident> all = incidents.all(language);
         model.addAttribute("incidents", all);
         model.addAttribute("modelFailed", all.stream().anyMatch(it -> !it.retryable()));
-        model.addAttribute("externalTasks", externalTasks.all(language));
+        model.addAttribute("externalTasks", externalTasks.waiting(language));
         model.addAttribute("room", room);
         model.addAttribute("mayRetry", all.stream().anyMatch(it -> commands.permits(RetryIncident.class, it.id())));
         return "upkeep/incidents";

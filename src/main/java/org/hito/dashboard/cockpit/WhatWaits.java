@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.hito.council.item.ItemTitles;
 import org.hito.dashboard.next.Charges;
 import org.hito.dashboard.next.Charges.Charge;
+import org.hito.dashboard.next.OpenStepLabels;
+import org.hito.dashboard.next.OpenWithoutTask;
 import org.hito.dashboard.next.WhoCan;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -27,8 +29,6 @@ import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskThings;
 import org.hito.workflow.task.TaskThings.Thing;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.MessageSource;
-import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /** Tells of open tasks, and of what is open without one, for whom each waits: in as many questions for sixty initiatives as for one. */
@@ -44,7 +44,7 @@ class WhatWaits {
     private final ItemTitles titles;
     private final People people;
     private final CommunityCalendar calendar;
-    private final MessageSource messages;
+    private final OpenStepLabels labels;
 
     WhatWaits(
             TaskNames names,
@@ -53,8 +53,7 @@ class WhatWaits {
             Charges charges,
             ItemTitles titles,
             People people,
-            CommunityCalendar calendar,
-            MessageSource messages) {
+            CommunityCalendar calendar, OpenStepLabels labels) {
         this.names = names;
         this.things = things;
         this.whoCan = whoCan;
@@ -62,7 +61,7 @@ class WhatWaits {
         this.titles = titles;
         this.people = people;
         this.calendar = calendar;
-        this.messages = messages;
+        this.labels = labels;
     }
 
     /**
@@ -100,7 +99,7 @@ class WhatWaits {
                             0, tasks.getOrDefault(initiative, List.of()).size() - most);
                     List<Waiting> longest = its.stream()
                             .limit(most)
-                            .map(it -> it.waiting().forThem(called(it.people(), known)))
+                            .map(it -> it.waiting().who().isEmpty() ? it.waiting().forThem(called(it.people(), known)) : it.waiting())
                             .toList();
                     waits.put(initiative, new Waits(longest, its.size() + notLookedUp));
                 });
@@ -146,21 +145,16 @@ class WhatWaits {
     }
 
     private Stream<Found> withoutTask(Collection<UUID> initiatives) {
-        Map<UUID, Charge> first = new LinkedHashMap<>();
-        charges.in(initiatives).forEach(it -> first.putIfAbsent(it.left().id(), it));
+        Map<OpenWithoutTask.Left, Charge> first = new LinkedHashMap<>();
+        charges.in(initiatives).forEach(it -> first.putIfAbsent(it.left(), it));
         return first.values().stream()
                 .map(it -> new Found(
                         it.left().initiative(),
                         it.people(),
                         new Waiting(
                                 said(
-                                        messages.getMessage(
-                                                "portfolio.left.step."
-                                                        + it.left().kind(),
-                                                null,
-                                                LocaleContextHolder.getLocale()),
-                                        titles.say(it.left().title())),
-                                List.of(),
+                                        labels.step(it.left()), titles.say(it.left().title())),
+                                labels.systems(it.left()),
                                 it.left().since(),
                                 it.until() == null ? null : calendar.endOf(it.until()))));
     }

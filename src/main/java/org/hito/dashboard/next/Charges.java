@@ -43,7 +43,8 @@ public class Charges {
         CHAIR,
         DIRECTOR,
         SECRETARY,
-        ADMINISTRATOR
+        ADMINISTRATOR,
+        EXTERNAL_SYSTEM
     }
 
     /** @param until day on which the next one up is told, or null where there is none */
@@ -118,6 +119,9 @@ public class Charges {
     }
 
     private List<Charge> of(Left left, Map<UUID, List<Team.Member>> teams) {
+        if (left.kind() == Kind.EXTERNAL) {
+            return List.of(new Charge(left, Rung.EXTERNAL_SYSTEM, Set.of(), null));
+        }
         List<Charge> charges = new ArrayList<>();
         Instant told = left.since();
         UUID initiative = left.initiative();
@@ -141,6 +145,7 @@ public class Charges {
 
     private Set<UUID> holders(Rung rung, Left left, List<Team.Member> members) {
         return switch (rung) {
+            case EXTERNAL_SYSTEM -> Set.of();
             case CHAIR -> left.body() == null ? Set.of() : chair(left.body());
             case DIRECTOR -> having(TeamRole.DIRECTOR, members);
             case SECRETARY -> having(TeamRole.SECRETARY, members);

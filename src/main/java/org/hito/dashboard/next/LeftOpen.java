@@ -70,7 +70,7 @@ class LeftOpen implements AwaitedActs {
             case MATTER -> "/rounds/" + left.id();
             case CONDITION -> "/conditions/" + left.id();
             case PROJECT -> "/projects/" + left.id();
-            case INITIATIVE -> "/initiatives/" + left.id();
+            case INITIATIVE, EXTERNAL -> "/initiatives/" + left.initiative();
         };
     }
 }

@@ -4,7 +4,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +19,6 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
-import org.hito.workflow.engine.ExternalTasks;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.TaskNames;
@@ -28,8 +26,6 @@ import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskThings;
 import org.hito.workflow.task.TaskThings.Thing;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.MessageSource;
-import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /** What is to be done next and who has it. */
@@ -67,9 +63,8 @@ public class NextSteps {
     private final TaskNames names;
     private final TaskThings things;
     private final Charges charges;
-    private final ExternalTasks externalTasks;
     private final CommunityCalendar calendar;
-    private final MessageSource messages;
+    private final OpenStepLabels labels;
 
     NextSteps(
             RoundList rounds,
@@ -80,9 +75,7 @@ public class NextSteps {
             TaskNames names,
             TaskThings things,
             Charges charges,
-            ExternalTasks externalTasks,
-            CommunityCalendar calendar,
-            MessageSource messages) {
+            CommunityCalendar calendar, OpenStepLabels labels) {
         this.rounds = rounds;
         this.tasks = tasks;
         this.myTasks = myTasks;
@@ -91,62 +84,49 @@ public class NextSteps {
         this.names = names;
         this.things = things;
         this.charges = charges;
-        this.externalTasks = externalTasks;
         this.calendar = calendar;
-        this.messages = messages;
+        this.labels = labels;
     }
 
     /** @param rounds of the initiative, for those steps that are ballots */
     public List<NextStep> of(UUID initiative, List<Round> rounds) {
         return Stream.concat(
                         of(initiative, rounds, row -> true, Thing::saidInInitiative).stream(),
-                        left(initiative).stream())
+                        left(initiative, it -> true).stream())
                 .toList();
     }
 
     /** What has no task, and who is to move it all the same. */
-    private List<NextStep> left(UUID initiative) {
+    private List<NextStep> left(UUID initiative, Predicate<OpenWithoutTask.Left> asked) {
         UUID reader = people.current().id();
         return charges.in(initiative).stream()
-                .map(it -> externalStep(it.left())
-                        .orElseGet(() -> new NextStep(
-                                messages.getMessage(
-                                        "portfolio.left.step." + it.left().kind(),
-                                        null,
-                                        LocaleContextHolder.getLocale()),
-                                it.left().title(),
-                                people.all(it.people()).values().stream()
-                                        .map(PersonView::displayName)
-                                        .toList(),
-                                false,
-                                1,
-                                it.left().since(),
-                                it.until() == null ? null : calendar.endOf(it.until()),
-                                LeftOpen.path(it.left()),
-                                it.people().contains(reader))))
+                .filter(it -> asked.test(it.left()))
+                .map(it -> new NextStep(
+                        labels.step(it.left()),
+                        it.left().title(),
+                        it.people().isEmpty()
+                                ? labels.systems(it.left())
+                                : people.all(it.people()).values().stream().map(PersonView::displayName).toList(),
+                        false,
+                        1,
+                        it.left().since(),
+                        it.until() == null ? null : calendar.endOf(it.until()),
+                        it.people().isEmpty() ? null : LeftOpen.path(it.left()),
+                        it.people().contains(reader)))
                 .toList();
-    }
-
-    /** An initiative or project without a task is not stalled if it waits for an external worker. */
-    private Optional<NextStep> externalStep(OpenWithoutTask.Left left) {
-        if (left.kind() != OpenWithoutTask.Kind.INITIATIVE && left.kind() != OpenWithoutTask.Kind.PROJECT) {
-            return Optional.empty();
-        }
-        Locale locale = LocaleContextHolder.getLocale();
-        List<String> worker = List.of(messages.getMessage("external-task.worker", null, locale));
-        return externalTasks.of(left.id(), locale).stream()
-                .findFirst()
-                .map(it -> new NextStep(it.step(), left.title(), worker, false, 1, it.since(), null, null, false));
     }
 
     /** The same of one project of the initiative. */
     public List<NextStep> ofProject(UUID initiative, UUID project) {
-        return of(
+        List<NextStep> steps = of(
                 initiative,
                 rounds.page(new RoundList.Filter(initiative, null, RoundStatus.OPEN), null, PageLimit.MAX)
                         .items(),
                 row -> project.equals(row.project()),
                 Thing::saidInProject);
+        return steps.isEmpty()
+                ? left(initiative, it -> it.kind() == OpenWithoutTask.Kind.EXTERNAL && it.id().equals(project))
+                : steps;
     }
 
     private List<NextStep> of(

@@ -27,7 +27,9 @@ public class OpenWithoutTask {
         MATTER,
         CONDITION,
         PROJECT,
-        INITIATIVE
+        INITIATIVE,
+        /** A step that waits for an external system. Its id is that of its project or initiative. */
+        EXTERNAL
     }
 
     /**
@@ -35,6 +37,7 @@ public class OpenWithoutTask {
      * @param body that has to decide, or null
      * @param since when it was left where it is
      * @param noQuorum a session took the matter up and had no quorum for it; nobody put it off
+     * @param definition with {@code element}, the step that waits for an external system
      */
     public record Left(
             Kind kind,
@@ -43,7 +46,9 @@ public class OpenWithoutTask {
             @Nullable UUID body,
             @Nullable UUID initiative,
             Instant since,
-            boolean noQuorum) {}
+            boolean noQuorum,
+            @Nullable String definition,
+            @Nullable String element) {}
 
     private static final String HELD =
             """
@@ -74,8 +79,18 @@ public class OpenWithoutTask {
               WHERE n.status = 'IN_CREATION'
                 AND NOT EXISTS (SELECT 1 FROM task t WHERE t.initiative = n.id AND t.project IS NULL)
                 AND NOT EXISTS (SELECT 1 FROM held h WHERE h.initiative = n.id AND h.project IS NULL))
-            SELECT f.* FROM found f LEFT JOIN initiative_view n ON n.id = f.initiative
+            SELECT f.*, NULL AS definition, NULL AS element FROM found f LEFT JOIN initiative_view n ON n.id = f.initiative
             WHERE (n.id IS NULL OR n.status NOT IN ('ON_HOLD', 'CLOSED'))
+              AND NOT EXISTS (SELECT 1 FROM engine_external_task_view x WHERE x.business_key = f.id::text)
+            """;
+
+    /** These are nobody's to move: administrators get an incident if one takes too long. */
+    private static final String EXTERNAL_STEPS =
+            """
+            SELECT 'EXTERNAL', coalesce(p.id, n.id), coalesce(p.name, ''), NULL, n.id, x.since, false, x.definition, x.element
+            FROM engine_external_task_view x JOIN initiative_view n ON n.id = x.initiative
+            LEFT JOIN project_view p ON p.initiative = n.id AND p.id::text = x.business_key
+            WHERE n.status NOT IN ('ON_HOLD', 'CLOSED')
             """;
 
     private static final String LEFT = "WITH held AS NOT MATERIALIZED (" + HELD + "), " + BESIDE_HELD;
@@ -85,8 +100,8 @@ public class OpenWithoutTask {
      * in a subquery, so that PostgreSQL keeps its plan.
      */
     private static final String OF_INITIATIVES =
-            "WITH held AS MATERIALIZED (%1$s AND i.initiative = %3$s), %2$s AND f.initiative = %3$s"
-                    .formatted(HELD, BESIDE_HELD, "ANY (CAST((SELECT :initiatives) AS uuid[]))");
+            "WITH held AS MATERIALIZED (%1$s AND i.initiative = %3$s), %2$s AND f.initiative = %3$s UNION ALL %4$s AND n.id = %3$s"
+                    .formatted(HELD, BESIDE_HELD, "ANY (CAST((SELECT :initiatives) AS uuid[]))", EXTERNAL_STEPS);
 
     private static final String OF_PERSON =
             """
@@ -94,7 +109,7 @@ public class OpenWithoutTask {
               WHERE t.initiative = f.initiative AND t.person = :person AND t.role IN ('DIRECTOR', 'SECRETARY')))
             """;
 
-    private static final String LONGEST_FIRST = " ORDER BY f.since, f.id";
+    private static final String LONGEST_FIRST = " ORDER BY since, id";
 
     /** Ours: more than anybody has at a time; the others follow once these are moved. */
     private static final int MOST = 50;

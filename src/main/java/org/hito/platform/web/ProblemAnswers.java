@@ -128,6 +128,10 @@ public class ProblemAnswers {
                 title == null ? text("problem.title." + problem.status().value(), problem, language) : title);
         told.put("status", problem.status().value());
         told.put("detail", text(problem.messageKey(), problem, language));
+        if (Paths.asked(request).startsWith("/api/engine/")) {
+            // Camunda's clients show this member.
+            told.put("message", told.get("detail"));
+        }
         if (problem.status().is5xxServerError()) {
             String reference = UUID.randomUUID().toString().substring(0, 8);
             LOG.error("Failure {} at {} {}", reference, request.getMethod(), Paths.asked(request), failure);

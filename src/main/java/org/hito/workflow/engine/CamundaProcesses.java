@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.camunda.bpm.engine.ExternalTaskService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.exception.NullValueException;
@@ -17,6 +18,7 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.ModelIncidents.Origin;
 import org.hito.workflow.engine.Processes.ProcessNode;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -34,6 +36,7 @@ class CamundaProcesses implements Processes {
     private final ModelIncidents incidents;
     private final CurrentActor actor;
     private final JdbcClient jdbc;
+    private final ExternalTaskService externalTasks;
 
     CamundaProcesses(
             RuntimeService runtime,
@@ -41,13 +44,14 @@ class CamundaProcesses implements Processes {
             ProcessTree tree,
             ModelIncidents incidents,
             CurrentActor actor,
-            JdbcClient jdbc) {
+            JdbcClient jdbc, ExternalTaskService externalTasks) {
         this.runtime = runtime;
         this.tasks = tasks;
         this.tree = tree;
         this.incidents = incidents;
         this.actor = actor;
         this.jdbc = jdbc;
+        this.externalTasks = externalTasks;
     }
 
     @Override
@@ -107,6 +111,18 @@ class CamundaProcesses implements Processes {
                 boolean taskIsGone = String.valueOf(missing.getMessage()).contains(task);
                 throw taskIsGone ? StateMoved.slip("problem.task-done") : missing;
             }
+        });
+    }
+
+    @Override
+    public void finishExternalTask(String task, String workerId, @Nullable String errorCode, Map<String, @Nullable Object> results) {
+        advance(Origin.externalTask(task), () -> {
+            if (errorCode == null) {
+                externalTasks.complete(task, workerId, results);
+            } else {
+                externalTasks.handleBpmnError(task, workerId, errorCode, null, results);
+            }
+            return true;
         });
     }
 

@@ -41,7 +41,8 @@ public class ModelIncidents {
                                WHERE o.id_ = i.definition)
                    AND NOT EXISTS (SELECT 1 FROM act_hi_procinst WHERE proc_def_id_ = i.definition AND start_time_ > i.since)
               ELSE (EXISTS (SELECT 1 FROM act_ru_task WHERE id_ = i.wait_state)
-                    OR EXISTS (SELECT 1 FROM act_ru_event_subscr WHERE id_ = i.wait_state)) AND i.models = %s
+                    OR EXISTS (SELECT 1 FROM act_ru_ext_task WHERE id_ = i.wait_state)
+                      OR EXISTS (SELECT 1 FROM act_ru_event_subscr WHERE id_ = i.wait_state)) AND i.models = %s
             END
             """
                     .formatted(MODELS_OF_TREE);
@@ -52,6 +53,12 @@ public class ModelIncidents {
         static Origin task(String id) {
             return new Origin(
                     "SELECT proc_inst_id_, task_def_key_, proc_def_id_, id_ FROM act_ru_task WHERE id_ = :task",
+                    Map.of("task", id));
+        }
+
+        static Origin externalTask(String id) {
+            return new Origin(
+                    "SELECT proc_inst_id_, act_id_, proc_def_id_, id_ FROM act_ru_ext_task WHERE id_ = :task",
                     Map.of("task", id));
         }
 

@@ -109,7 +109,7 @@ class OwnLogic {
     }
 
     /** A chamber's own process belongs to the same record as its caller. */
-    private Optional<TaskScope> scope(ExecutionEntity execution) {
+    Optional<TaskScope> scope(ExecutionEntity execution) {
         String process = execution.getProcessDefinition().getKey();
         return scopes.stream()
                 .filter(it -> it.processes().contains(process))

@@ -4,10 +4,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.camunda.bpm.engine.delegate.VariableScope;
 import org.camunda.bpm.engine.impl.bpmn.behavior.DmnBusinessRuleTaskActivityBehavior;
+import org.camunda.bpm.engine.impl.bpmn.behavior.ExternalTaskActivityBehavior;
 import org.camunda.bpm.engine.impl.bpmn.behavior.TaskActivityBehavior;
 import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
 import org.camunda.bpm.engine.impl.el.ReadOnlyMapELResolver;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.camunda.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
 import org.camunda.bpm.engine.impl.pvm.delegate.ActivityExecution;
 import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
@@ -51,12 +53,27 @@ class OwnLogicPlugin extends AbstractCamundaConfiguration {
                 });
         ParseListeners.add(engine, new AbstractBpmnParseListener() {
             @Override
+            public void parseProcess(Element element, ProcessDefinitionEntity process) {
+                removeWorkerMappings(process);
+            }
+
+            @Override
             public void parseBusinessRuleTask(Element element, ScopeImpl scope, ActivityImpl activity) {
                 if (activity.getActivityBehavior() instanceof DmnBusinessRuleTaskActivityBehavior) {
                     activity.setActivityBehavior(new OwnRuleTask());
                 }
             }
         });
+    }
+
+    /** Hito applies the mappings of external tasks itself, so that the engine stores no copy of an answer. */
+    private static void removeWorkerMappings(ScopeImpl scope) {
+        for (ActivityImpl activity : scope.getActivities()) {
+            if (activity.getActivityBehavior() instanceof ExternalTaskActivityBehavior) {
+                activity.setIoMapping(null);
+            }
+            removeWorkerMappings(activity);
+        }
     }
 
     private OwnLogic logic() {

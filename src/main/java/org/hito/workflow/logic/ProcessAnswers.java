@@ -47,7 +47,7 @@ public class ProcessAnswers {
                 .toList();
     }
 
-    OwnVariables variables(String definitionId) {
+    public OwnVariables variables(String definitionId) {
         return byDefinition.computeIfAbsent(definitionId, this::load);
     }
 

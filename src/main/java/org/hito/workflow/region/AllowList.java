@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
 import org.springframework.util.xml.DomUtils;
@@ -114,7 +115,18 @@ final class AllowList {
         new AllowList(file, expressions, conditions, faults).element(root, "", true);
     }
 
+    /** The engine never evaluates the mapping of an external task. {@link ExternalTaskCheck} checks it. */
+    private static boolean isWorkerMapping(Element element) {
+        return name(element).equals("camunda.inputOutput")
+                && element.getParentNode().getParentNode() instanceof Element task
+                && name(task).equals("serviceTask")
+                && task.getAttributeNS(BpmnModelConstants.CAMUNDA_NS, "type").equals("external");
+    }
+
     private static Stream<String> declaredVariables(Element element) {
+        if (isWorkerMapping(element)) {
+            return Stream.empty();
+        }
         Set<String> declaring =
                 switch (name(element)) {
                     case "camunda.out" -> Set.of("target");
@@ -130,7 +142,7 @@ final class AllowList {
     private void element(Element element, String parentId, boolean warn) {
         String name = name(element);
         boolean plainText = name.equals("documentation") && !EVALUATED_TEXTS.contains(name(element.getParentNode()));
-        if (isMetadata(element) || DRAWINGS.contains(name) || plainText) {
+        if (isMetadata(element) || DRAWINGS.contains(name) || plainText || isWorkerMapping(element)) {
             return;
         }
         String id = element.hasAttribute("id") && !name.endsWith("Definition") ? element.getAttribute("id") : parentId;

@@ -8,6 +8,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The expressions that a model may contain: those of the released models, and conditions in a closed grammar. */
@@ -86,6 +87,20 @@ final class Expressions {
                 .map(MatchResult::group)
                 .filter(CONSTANT.asMatchPredicate())
                 .map(it -> it.replaceAll("^['\"]|['\"]$", ""));
+    }
+
+    /** The operands with which a condition compares a variable. A variable on its own is compared with {@code true}. */
+    static Stream<String> comparedWith(String variable, String condition) {
+        List<String> tokens =
+                TOKEN.matcher(condition).results().map(MatchResult::group).toList();
+        return IntStream.range(2, tokens.size() - 1)
+                .filter(at -> tokens.get(at).equals(variable))
+                .mapToObj(at -> {
+                    if (operator(tokens.get(at - 1)).equals("=")) {
+                        return tokens.get(at - 2);
+                    }
+                    return at + 2 < tokens.size() && operator(tokens.get(at + 1)).equals("=") ? tokens.get(at + 2) : "true";
+                });
     }
 
     private String symbol(String token) {

@@ -11,7 +11,6 @@ import java.util.stream.IntStream;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
-import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.Task;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.form.FormField;
@@ -48,7 +47,7 @@ final class LogicCheck {
     void check(String file, BpmnModelInstance model, OwnVariables own) {
         model.getModelElementsByType(UserTask.class).forEach(it -> answers(file, it, own));
         model.getModelElementsByType(BusinessRuleTask.class).forEach(it -> ruleTask(file, it, own));
-        model.getModelElementsByType(ServiceTask.class).forEach(it -> externalTask(file, it));
+        new ExternalTaskCheck(file, own, TABLE_INPUTS.keySet(), faults).check(model);
         for (String name : own.names()) {
             if (own.named(name).stream().map(Variable::kind).distinct().count() > 1) {
                 faults.add(ModelFault.error(file, "", "answer-types", name));
@@ -170,21 +169,6 @@ final class LogicCheck {
             case DATE -> "date";
             case CHOICE, TEXT -> "string";
         };
-    }
-
-    private void externalTask(String file, ServiceTask task) {
-        String topic = Objects.toString(task.getCamundaTopic(), "");
-        if (task.getCamundaType() == null) {
-            if (!topic.isEmpty()) {
-                faults.add(ModelFault.warning(file, task.getId(), "external-task"));
-            }
-        } else if (task.getCamundaType().equals("external")
-                && task.getCamundaDelegateExpression() == null
-                && topic.matches("[\\w.:-]{1,100}")) {
-            faults.add(ModelFault.notice(file, task.getId(), "external-waits", topic));
-        } else {
-            reject(file, task, "external-task");
-        }
     }
 
     private void reject(String file, Task task, String key, Object... arguments) {

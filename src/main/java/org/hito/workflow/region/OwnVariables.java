@@ -2,11 +2,13 @@ package org.hito.workflow.region;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
 import org.camunda.bpm.model.bpmn.instance.ConditionExpression;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
@@ -24,7 +27,7 @@ import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
 import org.hito.form.FormSchemaRefused;
 
-/** The variables that a chamber adds to one process: the form answers that a condition or table reads, and the results of its own tables. */
+/** The variables that a chamber adds to one process: the form answers that it reads, and the results of its own tables and external tasks. */
 public final class OwnVariables {
 
     public enum Kind {
@@ -60,6 +63,8 @@ public final class OwnVariables {
     private final Set<String> hitoVariables;
     private final Set<String> read;
     private final Map<String, RuleTask> ruleTasks = new LinkedHashMap<>();
+    private final Map<String, ExternalStep> externalSteps = new LinkedHashMap<>();
+    private final Map<String, Kind> expectedKinds = new HashMap<>();
     private final Map<String, List<Variable>> byElement = new LinkedHashMap<>();
     private final Map<String, List<Variable>> byForm = new LinkedHashMap<>();
 
@@ -77,6 +82,10 @@ public final class OwnVariables {
             String file, BpmnModelInstance model, Map<String, byte[]> allFiles, Set<String> hitoVariables) {
         OwnVariables own = new OwnVariables(model, hitoVariables);
         model.getModelElementsByType(BusinessRuleTask.class).forEach(it -> own.addResult(it, allFiles));
+        model.getModelElementsByType(ServiceTask.class).stream()
+                .filter(ExternalStep::isExternal)
+                .forEach(it -> own.externalSteps.put(it.getId(), ExternalStep.of(it)));
+        own.externalSteps.values().forEach(it -> own.read.addAll(it.reads()));
         for (UserTask task : model.getModelElementsByType(UserTask.class)) {
             // A task for several people, such as a ballot, has no single answer.
             if (task.getLoopCharacteristics() == null) {
@@ -87,16 +96,20 @@ public final class OwnVariables {
         model.getModelElementsByType(UserTask.class).stream()
                 .filter(it -> REWORKED_FORM.equals(it.getCamundaFormRef()))
                 .forEach(it -> own.byElement.put(it.getId(), carriedOver));
+        own.addWorkerResults(model);
         return own;
     }
 
-    /** What is available after the element. After the rework task that is everything, because answers outlive their round. */
+    /** What is available after the element. After the rework task that is everything but workers' results, because answers outlive their round. */
     public List<Variable> setBy(String elementId) {
         return byElement.getOrDefault(elementId, List.of());
     }
 
-    /** The inputs of a business rule task, including Hito's variables. */
+    /** The inputs of a business rule task or an external task, including Hito's variables. */
     public Set<String> readBy(String elementId) {
+        if (externalSteps.containsKey(elementId)) {
+            return externalStep(elementId).reads();
+        }
         RuleTask task = ruleTasks.get(elementId);
         return task == null ? Set.of() : task.inputs().keySet();
     }
@@ -129,6 +142,23 @@ public final class OwnVariables {
 
     public List<RuleTask> ruleTasks() {
         return List.copyOf(ruleTasks.values());
+    }
+
+    public ExternalStep externalStep(String elementId) {
+        return Objects.requireNonNull(externalSteps.get(elementId), elementId);
+    }
+
+    /** The kind that conditions and tables expect of a worker's result. Empty if any value will do. */
+    public Optional<Kind> expectedKind(String result) {
+        return Optional.ofNullable(expectedKinds.get(result));
+    }
+
+    /** A worker replaces neither Hito's variables, nor an answer, nor the result of a table. */
+    boolean canHoldWorkerResult(String name) {
+        return isFree(name)
+                && !ExternalStep.CONTEXT.contains(name)
+                && formsAsking(name).isEmpty()
+                && ruleTasks().stream().noneMatch(it -> it.result().name().equals(name));
     }
 
     /** The answers of a form that a condition or table could read. */
@@ -211,6 +241,42 @@ public final class OwnVariables {
                         .map(it -> it instanceof BigDecimal number ? number(number) : it)
                         .toList(),
                 table.rules().stream().noneMatch(it -> it.inputs().stream().allMatch(FeelCell::isWildcard)));
+    }
+
+    private void addWorkerResults(BpmnModelInstance model) {
+        externalSteps.forEach((id, step) -> byElement.put(
+                id,
+                step.outputs().keySet().stream()
+                        .filter(this::canHoldWorkerResult)
+                        .map(it -> workerResult(it, model))
+                        .toList()));
+    }
+
+    private Variable workerResult(String name, BpmnModelInstance model) {
+        Stream.concat(
+                        ruleTasks().stream().flatMap(it -> Stream.ofNullable(it.inputs().get(name))),
+                        model.getModelElementsByType(ConditionExpression.class).stream()
+                                .flatMap(it -> Expressions.comparedWith(name, it.getTextContent()))
+                                .filter(it -> !it.equals("null"))
+                                .map(this::kindOf))
+                .findFirst()
+                .ifPresent(it -> expectedKinds.putIfAbsent(name, it));
+        Kind kind = expectedKind(name).orElse(Kind.TEXT);
+        return kind == Kind.BOOLEAN
+                ? new Variable(name, kind, List.of(true, false), false)
+                : new Variable(name, kind, List.of(), true);
+    }
+
+    private Kind kindOf(String operand) {
+        if (operand.matches("true|false")) {
+            return Kind.BOOLEAN;
+        }
+        return QUOTED.matcher(operand).matches()
+                ? Kind.TEXT
+                : named(operand).stream()
+                        .map(it -> it.kind() == Kind.CHOICE ? Kind.TEXT : it.kind())
+                        .findFirst()
+                        .orElse(Kind.NUMBER);
     }
 
     private void addAnswers(UserTask task, List<FormField> fields) {

@@ -83,6 +83,24 @@ public final class ChangedPhase {
                 "<bpmn:serviceTask id='Erp' name='Crear centro de costo' camunda:type='external' camunda:topic='erp-centre'/>");
     }
 
+    /** The manual's example. Without a budget it leads to {@code extra0}, and after its error to {@code rejected}. */
+    public ChangedPhase accounting() {
+        String mapping = """
+                camunda:topic='erp-cost-centre'><bpmn:extensionElements><camunda:inputOutput>
+                  <camunda:inputParameter name='reference'>${initiativeReference}</camunda:inputParameter>
+                  <camunda:inputParameter name='amount'>${amount}</camunda:inputParameter>
+                  <camunda:outputParameter name='costCentre'>${costCentre}</camunda:outputParameter>
+                  <camunda:outputParameter name='funded'>${budgetAvailable}</camunda:outputParameter>
+                </camunda:inputOutput></bpmn:extensionElements></bpmn:serviceTask>
+                <bpmn:boundaryEvent id='Rejection' attachedToRef='Erp'><bpmn:errorEventDefinition errorRef='NoAmount'/></bpmn:boundaryEvent>
+                """;
+        String rejected = task("Rejected", NOTES) + flow("Rejection", "UserTask_Rejected", "") + flow("UserTask_Rejected", "Join", "");
+        return external()
+                .branch("exclusiveGateway", "not funded")
+                .replace("camunda:topic='erp-centre'/>", mapping + rejected)
+                .replace("</bpmn:process>", "</bpmn:process><bpmn:error id='NoAmount' errorCode='NO_AMOUNT'/>");
+    }
+
     public ChangedPhase replace(String text, String replacement) {
         assertThat(xml).contains(text);
         xml = xml.replace(text, replacement);

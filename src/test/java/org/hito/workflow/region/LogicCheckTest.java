@@ -125,6 +125,31 @@ class LogicCheckTest {
                 .contains(problem);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            ${amount}           | ${execution.getVariables()}                 | ERROR external-input
+            ${amount}           | ${compileDossierDelegate}                   | ERROR external-input
+            ${amount}           | <camunda:list/>                             | ERROR external-input
+            ${amount}           | ${checksMet}                                | ERROR variable-unset
+            'costCentre'        | 'resolution'                                | ERROR external-output-name
+            'costCentre'        | 'amount'                                    | ERROR external-output-name
+            ${costCentre}       | ${costCentre.trim()}                        | ERROR external-output
+            not funded          | reference == 'IC'                           | ERROR expression
+            errorRef='NoAmount' | camunda:errorCodeVariable='resolution'      | WARNING unsupported, ERROR error-variable
+            attachedToRef='Erp' | attachedToRef='UserTask_Ask'                | WARNING error-event
+            not funded          | funded > 5 and 'CC' != costCentre           |
+            not funded          | funded < amount or costCentre == null       |
+            """)
+    void the_mapping_and_errors_of_an_external_task_are_checked(String text, String replacement, String problem) {
+        assertThat(problems(asking(AMOUNT).accounting().replace(text, replacement).files()))
+                .filteredOn(it -> !it.equals("NOTICE external-waits"))
+                .isEqualTo(problem == null ? List.of() : List.of(problem.split(", ")));
+    }
+
     @Test
     void a_ballot_cannot_be_read() {
         String file = "bpmn/council/council-approval.bpmn";

@@ -1,0 +1,34 @@
+package org.hito.workflow.external;
+
+import java.util.List;
+import org.hito.audit.AuditStream;
+import org.hito.audit.TrailEntry;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.workflow.region.ExternalStep;
+import org.springframework.stereotype.Component;
+
+/** The audit entries of external tasks. Only the team may read what a worker reported. */
+@Component
+class ExternalTaskRecords implements RecordDeclaration {
+
+    static final String FETCHED = "external-task.fetched";
+    static final String COMPLETED = "external-task.completed";
+    static final String REJECTED = "external-task.rejected";
+    static final String FAILED = "external-task.failed";
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(RecordType.withoutTable("external-task").events(ReadRule.TEAM, FETCHED, COMPLETED, REJECTED, FAILED));
+    }
+
+    static TrailEntry entry(String event, ExternalTaskRow task, ExternalStep step) {
+        return TrailEntry.of(task.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(task.initiative()), event)
+                .with("externalTask", task.id())
+                .with("process", task.process())
+                .with("element", task.element())
+                .with("name", step.name())
+                .with("workerTopic", task.topic());
+    }
+}

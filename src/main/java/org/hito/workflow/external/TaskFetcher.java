@@ -1,0 +1,107 @@
+package org.hito.workflow.external;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.camunda.bpm.engine.ExternalTaskService;
+import org.hito.audit.Trail;
+import org.hito.platform.CommunityCalendar;
+import org.hito.workflow.logic.ProcessAnswers;
+import org.hito.workflow.logic.WorkerInputs;
+import org.hito.workflow.region.ExternalStep;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Locks tasks for a worker. An idle poll runs one query and writes nothing. */
+@Component
+class TaskFetcher {
+
+    private final ExternalTaskTable table;
+    private final ExternalTaskService engine;
+    private final ProcessAnswers answers;
+    private final WorkerInputs inputs;
+    private final Trail trail;
+    private final TransactionTemplate transaction;
+    private final CommunityCalendar calendar;
+    private final Clock clock;
+    private final CurrentWorker worker;
+
+    TaskFetcher(ExternalTaskTable table, ExternalTaskService engine, ProcessAnswers answers, WorkerInputs inputs, Trail trail, TransactionTemplate transaction, CommunityCalendar calendar, Clock clock, CurrentWorker worker) {
+        this.table = table;
+        this.engine = engine;
+        this.answers = answers;
+        this.inputs = inputs;
+        this.trail = trail;
+        this.transaction = transaction;
+        this.calendar = calendar;
+        this.clock = clock;
+        this.worker = worker;
+    }
+
+    List<LockedExternalTask> fetch(FetchAndLockRequest request) {
+        Map<String, TopicSubscription> topics = request.subscriptions()
+                .filter(it -> worker.grant().covers(it.topicName()))
+                .collect(Collectors.toMap(TopicSubscription::topicName, it -> it, (first, last) -> last));
+        List<ExternalTaskRow> available = table.available(topics.keySet(), request.newestFirst());
+        if (available.isEmpty() || !worker.isStillValid()) {
+            return List.of();
+        }
+        List<LockedExternalTask> locked = new ArrayList<>();
+        for (ExternalTaskRow task : available) {
+            TopicSubscription topic = Objects.requireNonNull(topics.get(task.topic()));
+            if (locked.size() < request.maxTasks() && topic.matches(task)) {
+                transaction.executeWithoutResult(status -> table.lockIfAvailable(task.id())
+                        .flatMap(it -> lock(it, topic, request.workerId()))
+                        .ifPresent(locked::add));
+            }
+        }
+        return locked;
+    }
+
+    private Optional<LockedExternalTask> lock(ExternalTaskRow task, TopicSubscription topic, String workerId) {
+        ExternalStep step = answers.variables(task.definition()).externalStep(task.element());
+        Map<String, TypedVariable> variables = new TreeMap<>();
+        inputs.of(task.execution(), step).forEach((name, value) -> variables.put(name, TypedVariable.of(value, calendar.zone())));
+        if (!topic.matches(variables)) {
+            return Optional.empty();
+        }
+        if (topic.variables() != null) {
+            variables.keySet().retainAll(topic.variables());
+        }
+        Instant until = clock.instant().plusMillis(topic.lockDuration());
+        engine.lock(task.id(), workerId, topic.lockDuration());
+        // A worker that keeps fetching without finishing neither postpones the incident nor floods the audit log.
+        if (!task.fetched()) {
+            table.restartTimeout(task.id(), until, true);
+            trail.record(ExternalTaskRecords.entry(ExternalTaskRecords.FETCHED, task, step));
+        }
+        return Optional.of(new LockedExternalTask(
+                task.id(),
+                task.topic(),
+                workerId,
+                TypedVariable.DATE_FORMAT.format(calendar.at(task.since())),
+                TypedVariable.DATE_FORMAT.format(calendar.at(until)),
+                task.process(),
+                task.definition(),
+                task.versionTag(),
+                task.processInstance(),
+                task.execution(),
+                task.element(),
+                task.activityInstance(),
+                task.businessKey(),
+                task.retries(),
+                task.errorMessage(),
+                task.retries() == null ? null : engine.getExternalTaskErrorDetails(task.id()),
+                variables,
+                Boolean.TRUE.equals(topic.includeExtensionProperties()) ? step.properties() : Map.of(),
+                null,
+                0,
+                false));
+    }
+}

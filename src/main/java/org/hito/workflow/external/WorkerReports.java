@@ -1,0 +1,160 @@
+package org.hito.workflow.external;
+
+import java.time.Clock;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.camunda.bpm.engine.ExternalTaskService;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.initiative.InitiativeLocks;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.BadInput;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.NotFound;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.logic.ProcessAnswers;
+import org.hito.workflow.region.ExternalStep;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Applies what a worker reports about a task. One transaction locks, validates, writes the audit entry and advances the process. */
+@Component
+@Transactional
+class WorkerReports {
+
+    record CompleteExternalTask(
+            String workerId, @Nullable Map<String, TypedVariable> variables, @Nullable Map<String, TypedVariable> localVariables) {}
+
+    record ExternalTaskBpmnError(
+            String workerId, String errorCode, @Nullable String errorMessage, @Nullable Map<String, TypedVariable> variables) {}
+
+    /** Its variables are ignored, because a failed attempt has no result. */
+    record ExternalTaskFailure(
+            String workerId,
+            @Nullable String errorMessage,
+            @Nullable String errorDetails,
+            @Nullable Integer retries,
+            @Nullable Long retryTimeout,
+            @Nullable Map<String, TypedVariable> variables,
+            @Nullable Map<String, TypedVariable> localVariables) {}
+
+    record ExtendExternalTaskLock(String workerId, Long newDuration) {}
+
+    private final CurrentWorker worker;
+    private final ExternalTaskTable table;
+    private final ExternalTaskService engine;
+    private final Processes processes;
+    private final ProcessAnswers answers;
+    private final Initiatives initiatives;
+    private final InitiativeLocks locks;
+    private final Trail trail;
+    private final CommunityCalendar calendar;
+    private final Clock clock;
+
+    WorkerReports(CurrentWorker worker, ExternalTaskTable table, ExternalTaskService engine, Processes processes, ProcessAnswers answers, Initiatives initiatives, InitiativeLocks locks, Trail trail, CommunityCalendar calendar, Clock clock) {
+        this.worker = worker;
+        this.table = table;
+        this.engine = engine;
+        this.processes = processes;
+        this.answers = answers;
+        this.initiatives = initiatives;
+        this.locks = locks;
+        this.trail = trail;
+        this.calendar = calendar;
+        this.clock = clock;
+    }
+
+    public void complete(String id, CompleteExternalTask report) {
+        ExternalTaskRow task = lockedBy(id, report.workerId());
+        finish(task, null, WorkerResults.sent(report.variables(), report.localVariables()), entry(ExternalTaskRecords.COMPLETED, task));
+    }
+
+    public void bpmnError(String id, ExternalTaskBpmnError report) {
+        ExternalTaskRow task = lockedBy(id, report.workerId());
+        String code = WorkerLimits.name("errorCode", report.errorCode());
+        Map<String, TypedVariable> sent = WorkerResults.sent(report.variables(), null);
+        String message = WorkerLimits.shorten(report.errorMessage());
+        if (step(task).catches(code)) {
+            finish(task, code, sent, entry(ExternalTaskRecords.REJECTED, task).with("errorCode", code).with("errorMessage", message));
+        } else {
+            // The engine would end the process, and so skip the rest of the phase.
+            fail(task, message == null ? code : code + ": " + message, null, 0, 0);
+        }
+    }
+
+    public void failure(String id, ExternalTaskFailure report) {
+        ExternalTaskRow task = lockedBy(id, report.workerId());
+        int retries = Math.max(0, Objects.requireNonNullElse(report.retries(), 0));
+        long delay = WorkerLimits.millis("retryTimeout", Objects.requireNonNullElse(report.retryTimeout(), 0L), 0);
+        fail(task, WorkerLimits.shorten(report.errorMessage()), WorkerLimits.shorten(report.errorDetails()), retries, retries == 0 ? 0 : delay);
+    }
+
+    public void extendLock(String id, ExtendExternalTaskLock request) {
+        ExternalTaskRow task = lockedBy(id, request.workerId());
+        long duration = WorkerLimits.millis("newDuration", request.newDuration(), 1);
+        if (task.lockedUntil() == null || !task.lockedUntil().isAfter(clock.instant())) {
+            throw new BadInput("problem.worker.lock-expired");
+        }
+        engine.lock(id, request.workerId(), duration);
+        table.restartTimeout(id, clock.instant().plusMillis(duration), true);
+    }
+
+    public void unlock(String id) {
+        ExternalTaskRow task = lock(id);
+        engine.unlock(id);
+        if (task.timeoutFrom().isAfter(clock.instant())) {
+            table.restartTimeout(id, clock.instant(), task.fetched());
+        }
+    }
+
+    private void finish(ExternalTaskRow task, @Nullable String errorCode, Map<String, TypedVariable> sent, TrailEntry entry) {
+        WorkerResults results =
+                WorkerResults.of(sent, answers.variables(task.definition()), task.element(), errorCode == null, calendar.zone());
+        trail.record(entry.with("workerResults", results.values()).with("ignoredVariables", results.ignored()));
+        processes.finishExternalTask(task.id(), Objects.requireNonNull(task.workerId()), errorCode, results.values());
+        table.deleteFinishedAttempts();
+    }
+
+    private void fail(ExternalTaskRow task, @Nullable String message, @Nullable String details, int retries, long delay) {
+        engine.handleFailure(task.id(), task.workerId(), message, details, retries, delay);
+        // A worker that never counts its retries down starts no new attempt, so the task still times out.
+        if (task.retries() == null || retries < task.retries()) {
+            table.restartTimeout(task.id(), clock.instant().plusMillis(delay), false);
+            trail.record(entry(ExternalTaskRecords.FAILED, task).with("errorMessage", message).with("retries", retries));
+        }
+    }
+
+    /** As in Camunda, an expired lock is good until another worker fetches the task. */
+    private ExternalTaskRow lockedBy(String id, String workerId) {
+        ExternalTaskRow task = lock(id);
+        if (!WorkerLimits.name("workerId", workerId).equals(task.workerId())) {
+            throw new BadInput("problem.worker.not-locked");
+        }
+        return task;
+    }
+
+    /** Locks the initiative before the task, as a hold and a migration do. */
+    private ExternalTaskRow lock(String id) {
+        UUID initiative = permitted(table.find(id)).initiative();
+        if (initiative != null) {
+            locks.lock(initiative);
+            initiatives.mustBeAtWork(initiative);
+        }
+        return permitted(table.lock(id));
+    }
+
+    private ExternalTaskRow permitted(Optional<ExternalTaskRow> task) {
+        return task.filter(it -> worker.grant().covers(it.topic())).orElseThrow(() -> new NotFound("problem.worker.task-not-found"));
+    }
+
+    private ExternalStep step(ExternalTaskRow task) {
+        return answers.variables(task.definition()).externalStep(task.element());
+    }
+
+    private TrailEntry entry(String event, ExternalTaskRow task) {
+        return ExternalTaskRecords.entry(event, task, step(task));
+    }
+}
