@@ -8,6 +8,8 @@ const DAYS = /^(?:R(\d+)\/)?P(\d+)D$/;
 const isUserTask = (element) => is(element, "bpmn:UserTask");
 const isAssignable = (element) => isUserTask(element) && settings.extensible;
 const isDecision = (element) => is(element, "bpmn:BusinessRuleTask") && !element.businessObject.delegateExpression;
+const isExternal = (element) => element.businessObject.type === "external";
+const mappingOf = (task) => task.businessObject.extensionElements?.values?.find((value) => is(value, "camunda:InputOutput"));
 const isBranch = (element) => is(element, "bpmn:SequenceFlow") && isAny(element.source, ["bpmn:ExclusiveGateway", "bpmn:InclusiveGateway", "bpmn:Activity"]);
 const isDefault = (flow) => flow.source.businessObject.default === flow.businessObject;
 const timerOf = (element) => element.businessObject.eventDefinitions?.find((event) => is(event, "bpmn:TimerEventDefinition") && !event.timeDate);
@@ -25,6 +27,20 @@ export function processProperties(modeler) {
   const setTimer = (element, { days, times }) => modeling.updateModdleProperties(element, timerOf(element), {
     timeDuration: expression(days && !times && `P${days}D`),
     timeCycle: expression(days && times && `R${times}/P${days}D`),
+  });
+  // One parameter per line: "name = text", or a name alone for the variable of that name.
+  const mapping = (key, type) => ({
+    applies: isExternal,
+    get: (task) => mappingOf(task)?.[key]?.map(({ name, value = "" }) => (value === `\${${name}}` ? name : `${name} = ${value}`)).join("\n"),
+    set(task, text) {
+      const parameters = [...text.matchAll(/^ *([^=\s][^=\n]*?) *(?:= *(.*))?$/gm)]
+        .map(([, name, value]) => factory.create(type, { name, value: value ?? `\${${name}}` }));
+      if (!mappingOf(task)) {
+        const values = [...(task.businessObject.extensionElements?.values ?? []), factory.create("camunda:InputOutput")];
+        modeling.updateProperties(task, { extensionElements: factory.create("bpmn:ExtensionElements", { values }) });
+      }
+      modeling.updateModdleProperties(task, mappingOf(task), { [key]: parameters });
+    },
   });
 
   const name = {
@@ -88,7 +104,9 @@ export function processProperties(modeler) {
     },
     table: { ...attribute("decisionRef", isDecision), locked: isProtected },
     result: { ...attribute("resultVariable", isDecision), locked: isProtected },
-    topic: attribute("topic", (element) => element.businessObject.type === "external"),
+    topic: attribute("topic", isExternal),
+    inputs: mapping("inputParameters", "camunda:InputParameter"),
+    outputs: mapping("outputParameters", "camunda:OutputParameter"),
   };
 }
 

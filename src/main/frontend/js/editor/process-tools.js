@@ -8,7 +8,7 @@ const ELEMENTS = {
   "user-task": { type: "bpmn:UserTask", icon: "user-task", append: true, attributes: { candidateGroups: "director", formRefBinding: "deployment" } },
   "decision-task": { type: "bpmn:BusinessRuleTask", icon: "business-rule-task", attributes: { mapDecisionResult: "singleEntry", decisionRefBinding: "deployment" } },
   "reminder": { type: "bpmn:ServiceTask", icon: "send-task", append: true, attributes: { delegateExpression: REMINDER } },
-  "external-task": { type: "bpmn:ServiceTask", icon: "service-task", attributes: { type: "external" } },
+  "external-task": { type: "bpmn:ServiceTask", icon: "service-task", append: true, attributes: { type: "external" } },
   "exclusive-gateway": { type: "bpmn:ExclusiveGateway", icon: "gateway-xor", append: true },
   "parallel-gateway": { type: "bpmn:ParallelGateway", icon: "gateway-parallel" },
   "inclusive-gateway": { type: "bpmn:InclusiveGateway", icon: "gateway-or" },

@@ -68,6 +68,16 @@ class ModelEditorsIT extends ReleaseTestBase {
         assertThat(page.locator(".djs-shape.is-problem").count())
                 .as("a task without a form")
                 .isPositive();
+
+        page.click(".djs-context-pad [data-action=external-task]");
+        page.fill("#property-inputs", "initiativeName\ncurrency = COP");
+        page.fill("#property-outputs", "costCentre");
+        save();
+        assertThat(saved(PROCESS))
+                .contains(
+                        "inputParameter name=\"initiativeName\">${initiativeName}<",
+                        "inputParameter name=\"currency\">COP<",
+                        "outputParameter name=\"costCentre\">${costCentre}<");
         admin.mustBeSound();
     }
 

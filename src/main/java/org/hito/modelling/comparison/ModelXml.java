@@ -69,6 +69,11 @@ final class ModelXml {
             if (skipped.test(child)) {
                 continue;
             }
+            if (name(child).matches("camunda.(in|out)putParameter") && children(child).isEmpty()) {
+                String line = child.getAttribute("name") + " = " + child.getTextContent().strip();
+                values.merge(prefix + name(child), line, (before, next) -> before + "\n" + next);
+                continue;
+            }
             String name =
                     name(child).equals("camunda.property") ? "property." + child.getAttribute("name") : name(child);
             int count = counts.merge(name, 1, Integer::sum);
