@@ -5,6 +5,7 @@ import "./units.js";
 import "./attach.js";
 import "./autosave.js";
 import "./busy.js";
+import "./double-click.js";
 import "./confirm.js";
 import "./frame.js";
 import "./grid.js";

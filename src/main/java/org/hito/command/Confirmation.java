@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.hito.platform.idempotency.Idempotency;
 import org.jspecify.annotations.Nullable;
 import org.springframework.ui.Model;
 import org.springframework.util.MultiValueMap;
@@ -27,7 +28,7 @@ public record Confirmation(
 
     public Confirmation {
         input = new LinkedHashMap<>(input);
-        input.keySet().removeAll(Set.of("_csrf", PARAMETER));
+        input.keySet().removeAll(Set.of("_csrf", Idempotency.FIELD, PARAMETER));
     }
 
     /** The message key of the question that the user still has to answer for this input, if any. */

@@ -157,7 +157,7 @@ class DemoActs {
             TaskForms.Handed handed = handle.form(task);
             ObjectNode told = texts.answers(form, own, words, day);
             ObjectNode data = (ObjectNode) withEvidence(merged(handed, told), initiative, handed.reference());
-            complete.execute(task, data, null);
+            complete.execute(task, data);
             return null;
         });
     }

@@ -125,6 +125,6 @@ class DemoEncounters {
                 .orElseThrow(() -> new IllegalStateException("No task " + definition + " is about " + subject));
         ObjectNode data = handle.form(task.id()).initial().deepCopy();
         data.setAll(told);
-        complete.execute(task.id(), data, null);
+        complete.execute(task.id(), data);
     }
 }

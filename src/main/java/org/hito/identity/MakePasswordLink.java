@@ -4,6 +4,7 @@ import java.time.Instant;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.platform.Permission;
+import org.hito.platform.Secret;
 import org.springframework.http.HttpStatus;
 
 /** Creates a link with which a person can set a password once. Only this response contains its secret. */
@@ -16,7 +17,7 @@ import org.springframework.http.HttpStatus;
         customPage = true)
 public class MakePasswordLink implements ButtonCommand<PersonId, MakePasswordLink.PasswordLink> {
 
-    public record PasswordLink(String path, Instant expiresAt) {}
+    public record PasswordLink(@Secret String path, Instant expiresAt) {}
 
     private final PasswordChange passwords;
     private final People people;

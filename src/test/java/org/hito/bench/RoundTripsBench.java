@@ -80,13 +80,13 @@ class RoundTripsBench {
             TaskView task =
                     tasks.page(initiative, MyTasks.Scope.BOTH, null, 1).items().get(0);
             ObjectNode ballot = json.createObjectNode().put("vote", "APPROVE");
-            complete.execute(warm(task), ballot, null);
+            complete.execute(warm(task), ballot);
         });
         as("council5", () -> {
             TaskView task =
                     tasks.page(initiative, MyTasks.Scope.BOTH, null, 1).items().get(0);
             ObjectNode ballot = json.createObjectNode().put("vote", "REJECT").put("grounds", "Faltan datos de costos.");
-            List<String> trips = RoundTrips.of(() -> complete.execute(task.id(), ballot, null));
+            List<String> trips = RoundTrips.of(() -> complete.execute(task.id(), ballot));
             System.out.printf("round trips: ballot %d%n", trips.size());
             assertThat(trips).hasSizeLessThanOrEqualTo(BALLOT);
         });
@@ -101,7 +101,7 @@ class RoundTripsBench {
         TaskView task =
                 tasks.page(initiative, MyTasks.Scope.BOTH, null, 1).items().get(0);
         warm(task);
-        return RoundTrips.of(() -> complete.execute(task.id(), data, null));
+        return RoundTrips.of(() -> complete.execute(task.id(), data));
     }
 
     /** Reads the form once, so that it is not parsed while counting. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.Map;
 import org.hito.command.ExtraKeys;
+import org.hito.platform.Secret;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown keys, which are rejected
  */
 public record SentSignature(
-        @Schema(format = "password") @Nullable String password,
+        @Schema(format = "password") @Secret @Nullable String password,
         @Nullable String statement,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {

@@ -16,6 +16,7 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.platform.idempotency.Idempotency;
 import org.springframework.core.annotation.Order;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -104,7 +105,7 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
         String statement = check.text("statement", input.statement(), MAX_STATEMENT);
         check.validate();
         IdentityCheck identity = byPassword
-                ? checkPassword(context, typed)
+                ? Idempotency.preparing(() -> checkPassword(context, typed))
                 : passed.orElseThrow(() -> StateMoved.slip("problem.identity-check-needed"));
         transaction.executeWithoutResult(status -> sign(loader.lock(context.target()), statement, identity));
         checks.consume();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.platform.StateMoved;
+import org.hito.platform.idempotency.Idempotency;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -34,6 +35,7 @@ public class SealedVotes {
 
     /** Takes the place of what the seat said before, of which nothing stays. */
     public void put(UUID round, UUID seat, String said) {
+        Idempotency.inputIsSecret();
         Seal seal = keys.of(round).orElseGet(() -> begin(round));
         String handle = seal.handle(seat);
         jdbc.sql(

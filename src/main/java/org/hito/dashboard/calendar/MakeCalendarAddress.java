@@ -6,6 +6,7 @@ import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.identity.CalendarAddresses;
 import org.hito.platform.Permission;
+import org.hito.platform.Secret;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
@@ -21,7 +22,7 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 public class MakeCalendarAddress implements ButtonCommand<None, MakeCalendarAddress.MadeAddress> {
 
     /** @param address shown only once */
-    public record MadeAddress(String address) {}
+    public record MadeAddress(@Secret String address) {}
 
     private final CalendarAddresses addresses;
 

@@ -21,6 +21,7 @@ import org.hito.identity.SecretToken;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
+import org.hito.platform.Secret;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -77,7 +78,7 @@ public class PersonInvitations {
             String displayName, String email, Set<Role> roles, @Nullable UUID seat, @Nullable String language) {}
 
     /** @param path of the page where the invitation is taken up, null where a mail tells it */
-    public record Sent(UUID person, String username, @Nullable String path, Instant expiresAt) {}
+    public record Sent(UUID person, String username, @Secret @Nullable String path, Instant expiresAt) {}
 
     /** Whether links go by mail. */
     public boolean byMail() {

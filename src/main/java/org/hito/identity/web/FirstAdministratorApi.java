@@ -7,6 +7,7 @@ import java.util.UUID;
 import org.hito.command.NotACommand;
 import org.hito.identity.FirstAdministrator;
 import org.hito.identity.PersonView;
+import org.hito.platform.Secret;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -26,10 +27,10 @@ class FirstAdministratorApi {
     }
 
     record Claim(
-            @Nullable String token,
+            @Secret @Nullable String token,
             @Nullable String username,
             @Nullable String displayName,
-            @Nullable String password) {}
+            @Secret @Nullable String password) {}
 
     record Made(UUID id, String username, String displayName) {}
 

@@ -8,6 +8,7 @@ import org.hito.identity.FirstAdministrator;
 import org.hito.identity.FirstAdministrator.Claim;
 import org.hito.identity.PersonView;
 import org.hito.platform.NotFound;
+import org.hito.platform.Secret;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -41,10 +42,10 @@ class FirstAdministratorPages {
 
     @PostMapping
     ModelAndView make(
-            @RequestParam(defaultValue = "") String token,
+            @RequestParam(defaultValue = "") @Secret String token,
             @RequestParam(defaultValue = "") String username,
             @RequestParam(defaultValue = "") String displayName,
-            @RequestParam(defaultValue = "") String password,
+            @RequestParam(defaultValue = "") @Secret String password,
             HttpServletRequest request,
             HttpServletResponse response) {
         try {

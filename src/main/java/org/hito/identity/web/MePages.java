@@ -13,6 +13,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.SeatsOfPerson;
 import org.hito.identity.Tokens;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Secret;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -66,8 +67,8 @@ class MePages {
 
     @PostMapping("/password")
     ModelAndView changePassword(
-            @RequestParam(defaultValue = "") String current,
-            @RequestParam(defaultValue = "") String password,
+            @RequestParam(defaultValue = "") @Secret String current,
+            @RequestParam(defaultValue = "") @Secret String password,
             HttpSession session,
             RedirectAttributes redirect) {
         try {

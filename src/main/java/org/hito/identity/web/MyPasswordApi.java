@@ -6,6 +6,7 @@ import org.hito.command.NotACommand;
 import org.hito.identity.FirmAccounts;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.PasswordChange;
+import org.hito.platform.Secret;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -28,7 +29,7 @@ class MyPasswordApi {
     }
 
     /** @param token of the link that an administrator has made */
-    record ByLink(@Nullable String token, @Nullable String password) {}
+    record ByLink(@Secret @Nullable String token, @Secret @Nullable String password) {}
 
     @PostMapping("/api/new-password")
     @ResponseStatus(HttpStatus.NO_CONTENT)

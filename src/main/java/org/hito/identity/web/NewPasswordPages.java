@@ -10,6 +10,7 @@ import org.hito.identity.PasswordChange;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.platform.NotFound;
+import org.hito.platform.Secret;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -50,8 +51,8 @@ class NewPasswordPages {
 
     @PostMapping
     ModelAndView set(
-            @RequestParam(defaultValue = "") String token,
-            @RequestParam(defaultValue = "") String password,
+            @RequestParam(defaultValue = "") @Secret String token,
+            @RequestParam(defaultValue = "") @Secret String password,
             @RequestParam @Nullable String to,
             HttpServletRequest request,
             HttpServletResponse response,
@@ -72,7 +73,7 @@ class NewPasswordPages {
 
     /** Whoever was invited for a firm may want no account, nor further mails. */
     @PostMapping("/decline")
-    String decline(@RequestParam(defaultValue = "") String token, RedirectAttributes redirect) {
+    String decline(@RequestParam(defaultValue = "") @Secret String token, RedirectAttributes redirect) {
         accounts.decline(token);
         redirect.addFlashAttribute("notice", "identity.decline.done");
         return "redirect:/sign-in";

@@ -18,6 +18,7 @@ import org.hito.identity.Role;
 import org.hito.identity.SetPersonPassword;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.Secret;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
@@ -147,7 +148,7 @@ class PeoplePages {
 
     @PostMapping("/{id}/password")
     ModelAndView setPassword(
-            @PathVariable UUID id, @RequestParam(defaultValue = "") String password, RedirectAttributes redirect) {
+            @PathVariable UUID id, @RequestParam(defaultValue = "") @Secret String password, RedirectAttributes redirect) {
         try {
             commands.run(SetPersonPassword.class, Target.of(id), new SetPersonPassword.NewPassword(password));
             return saved(id, "identity.person.password-set", redirect);

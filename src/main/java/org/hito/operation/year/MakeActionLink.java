@@ -4,6 +4,7 @@ import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.platform.Permission;
+import org.hito.platform.Secret;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
@@ -18,7 +19,7 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 public class MakeActionLink implements ButtonCommand<PlannedAction, MakeActionLink.MadeLink> {
 
     /** @param address shown only this once */
-    public record MadeLink(String address) {}
+    public record MadeLink(@Secret String address) {}
 
     private final ActionAccess access;
     private final ActionLinks links;

@@ -13,7 +13,6 @@ import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.Processes;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
@@ -31,7 +30,6 @@ public class CompleteTask {
     private final Processes processes;
     private final Trail trail;
     private final CurrentActor currentActor;
-    private final JdbcClient jdbc;
     private final Clock clock;
     private final ApplicationEventPublisher events;
 
@@ -42,7 +40,6 @@ public class CompleteTask {
             Processes processes,
             Trail trail,
             CurrentActor currentActor,
-            JdbcClient jdbc,
             Clock clock,
             ApplicationEventPublisher events) {
         this.myTasks = myTasks;
@@ -51,18 +48,13 @@ public class CompleteTask {
         this.processes = processes;
         this.trail = trail;
         this.currentActor = currentActor;
-        this.jdbc = jdbc;
         this.clock = clock;
         this.events = events;
     }
 
-    /** @param idempotencyKey the caller's name for this completion, or null; the same again changes nothing */
     @Transactional
-    public void execute(String taskId, @Nullable ObjectNode data, @Nullable String idempotencyKey) {
+    public void execute(String taskId, @Nullable ObjectNode data) {
         UUID person = currentActor.person();
-        if (idempotencyKey != null && answeredBefore(person, idempotencyKey, taskId)) {
-            return;
-        }
         TaskInHand task = myTasks.inHand(taskId);
         TaskRow row = task.row();
         mustBeOpenFor(person, row);
@@ -111,23 +103,5 @@ public class CompleteTask {
         if (row.assignee() != null && !row.assignee().equals(person)) {
             throw new StateMoved("problem.task-taken");
         }
-    }
-
-    private boolean answeredBefore(UUID person, String key, String task) {
-        int fresh = jdbc.sql(
-                        "INSERT INTO inbox_completion (person, key, task, at) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING")
-                .params(person, key, task, java.sql.Timestamp.from(clock.instant()))
-                .update();
-        if (fresh == 1) {
-            return false;
-        }
-        String before = jdbc.sql("SELECT task FROM inbox_completion WHERE person = ? AND key = ?")
-                .params(person, key)
-                .query(String.class)
-                .single();
-        if (!before.equals(task)) {
-            throw StateMoved.slip("problem.idempotency-key-used");
-        }
-        return true;
     }
 }

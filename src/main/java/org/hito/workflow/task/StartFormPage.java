@@ -16,6 +16,7 @@ import org.hito.form.FormData;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.ProblemException;
+import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.task.TaskForms.Handed;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -183,7 +184,7 @@ public class StartFormPage {
 
     /** What is typed is kept by itself. */
     public void keep(Handed handed, MultiValueMap<String, String> params) {
-        drafts.keep(handed, browser.decode(handed.schema(), TypedForm.plain(params), handed.initial()));
+        Idempotency.prepare(() -> drafts.keep(handed, browser.decode(handed.schema(), TypedForm.plain(params), handed.initial())));
     }
 
     /**
@@ -247,7 +248,7 @@ public class StartFormPage {
             drafts.drop(handed);
             return again(around);
         }
-        drafts.keep(handed, data);
+        Idempotency.prepare(() -> drafts.keep(handed, data));
         if ("draft".equals(action)) {
             return again(around);
         }

@@ -14,6 +14,7 @@ import org.hito.form.FormBody;
 import org.hito.form.FormDocument;
 import org.hito.form.FormSchema;
 import org.hito.form.FormView;
+import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.task.TaskForms.Handed;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -53,7 +54,7 @@ public class TaskBrowserForm {
         if (initiative != null) {
             files.forEach((field, sent) -> sent.stream()
                     .filter(file -> !file.isEmpty() && !field.startsWith(FormGrids.FILE))
-                    .forEach(file -> all.add(field, store(handed, initiative, file))));
+                    .forEach(file -> all.add(field, Idempotency.preparing(() -> store(handed, initiative, file)))));
             grids.importRows(handed.schema(), all, files);
         }
         return all;

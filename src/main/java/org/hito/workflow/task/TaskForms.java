@@ -16,6 +16,7 @@ import org.hito.form.FormSchema;
 import org.hito.form.FormSchema.AskedBeside;
 import org.hito.form.FormView;
 import org.hito.platform.Permission;
+import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.known.KnownAnswers;
@@ -179,7 +180,11 @@ public class TaskForms {
 
     /** Nothing of what is typed in the form of this task is kept with it. */
     boolean secret(TaskRow row) {
-        return handler(row.form()).filter(it -> it.secret(row.facts())).isPresent();
+        boolean secret = handler(row.form()).filter(it -> it.secret(row.facts())).isPresent();
+        if (secret) {
+            Idempotency.inputIsSecret();
+        }
+        return secret;
     }
 
     Optional<FormHandler<?>> handler(String form) {

@@ -7,6 +7,7 @@ import org.hito.form.FormBody;
 import org.hito.form.FormData;
 import org.hito.form.FormSchema;
 import org.hito.form.FormView;
+import org.hito.platform.idempotency.Idempotency;
 import org.springframework.context.MessageSource;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
@@ -31,6 +32,7 @@ public record TypedForm(FormSchema schema, ObjectNode initial, MultiValueMap<Str
     public static MultiValueMap<String, String> plain(MultiValueMap<String, String> params) {
         MultiValueMap<String, String> all = new LinkedMultiValueMap<>(params);
         all.remove("_csrf");
+        all.remove(Idempotency.FIELD);
         return all;
     }
 

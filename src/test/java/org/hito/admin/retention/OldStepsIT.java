@@ -38,7 +38,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 @ActiveProfiles("demo")
 class OldStepsIT {
 
-    private static final String SECRET_OF_PAGE = "name=\"_?csrf\" (value|content)=\"[^\"]*\"";
+    private static final String SECRET_OF_PAGE = "name=\"(_?csrf|_key)\" (value|content)=\"[^\"]*\"";
 
     @Autowired
     OldSteps steps;

@@ -407,7 +407,7 @@ class ConditionLifeTest {
     private void meet(Before council) {
         String task = open(council.director(), "meet-condition").get(0).id();
         ObjectNode data = json.createObjectNode().put("shown", "El convenio se firmó ayer");
-        scene.run(council.director(), () -> complete.execute(task, data, null));
+        scene.run(council.director(), () -> complete.execute(task, data));
     }
 
     private void verify(Before council, String decision, @Nullable String grounds) {
@@ -416,7 +416,7 @@ class ConditionLifeTest {
         if (grounds != null) {
             data.put("grounds", grounds);
         }
-        scene.run(council.chair(), () -> complete.execute(task, data, null));
+        scene.run(council.chair(), () -> complete.execute(task, data));
     }
 
     private long running(FollowedCondition condition) {

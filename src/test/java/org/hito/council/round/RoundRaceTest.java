@@ -71,7 +71,7 @@ class RoundRaceTest {
                 .<Runnable>map(member -> () -> scene.run(
                         member,
                         () -> completeTask.execute(
-                                taskOf(council), json.createObjectNode().put("vote", "APPROVE"), null)))
+                                taskOf(council), json.createObjectNode().put("vote", "APPROVE"))))
                 .toList());
         assertThat(refused).hasSize(4).allMatch(StateMoved.class::isInstance);
         closedOnceWithFive(council);

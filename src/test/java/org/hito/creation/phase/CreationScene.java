@@ -200,7 +200,7 @@ public class CreationScene {
             TaskForms.Handed handed = handle.form(task.id());
             ObjectNode data = stage.client().answer(handed.schema(), handed.data());
             change.accept(data);
-            complete.execute(task.id(), data, null);
+            complete.execute(task.id(), data);
             return task;
         });
         return task.definition();

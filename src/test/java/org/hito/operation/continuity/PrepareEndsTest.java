@@ -105,8 +105,7 @@ class PrepareEndsTest {
                 council.director(),
                 () -> complete.execute(
                         task,
-                        JsonNodeFactory.instance.objectNode().put("prepared", "Presentarlo al nuevo concejo"),
-                        null));
+                        JsonNodeFactory.instance.objectNode().put("prepared", "Presentarlo al nuevo concejo")));
 
         assertThat(waiting(council.director(), plan)).isEmpty();
         assertThat(scene.as(council.director(), () -> ends.lines(council.initiative())))

@@ -245,7 +245,7 @@ class FoundingTest {
         scene.as(stage.director(), () -> {
             TaskForms.Handed handed = handle.form(task);
             change.accept(handed.data());
-            complete.execute(task, stage.client().answer(handed.schema(), handed.data()), null);
+            complete.execute(task, stage.client().answer(handed.schema(), handed.data()));
             return task;
         });
     }

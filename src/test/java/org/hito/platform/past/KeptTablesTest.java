@@ -38,7 +38,7 @@ class KeptTablesTest {
             "engine_incident",
             "flyway_schema_history",
             "inbox_audience",
-            "inbox_completion",
+            "idempotency_key",
             "inbox_draft",
             "inbox_former_audience",
             "inbox_notice",

@@ -20,6 +20,7 @@ import org.hito.identity.FreshPassword;
 import org.hito.identity.IdentityChecks;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
+import org.hito.platform.Secret;
 import org.hito.platform.StateMoved;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.ListExport;
@@ -141,7 +142,7 @@ class MinutesPages {
     @PostMapping("/{id}/signatures")
     String sign(
             @PathVariable String id,
-            @RequestParam(required = false) @Nullable String password,
+            @RequestParam(required = false) @Secret @Nullable String password,
             @RequestParam(required = false) @Nullable String statement,
             RedirectAttributes flash) {
         UUID minutes = Ids.of(id);

@@ -11,6 +11,7 @@ import org.hito.identity.invitation.PersonInvitations;
 import org.hito.identity.invitation.TakeUpInvitation;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.Secret;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -35,7 +36,7 @@ class InvitationApi {
     }
 
     /** @param token of the link */
-    record TakingUp(@Nullable String token, @Nullable String password) {}
+    record TakingUp(@Secret @Nullable String token, @Secret @Nullable String password) {}
 
     record TakenUp(UUID id, String username) {}
 

@@ -15,6 +15,7 @@ import org.hito.identity.web.Refused;
 import org.hito.identity.web.Sessions;
 import org.hito.platform.NotFound;
 import org.hito.platform.PersonPrincipal;
+import org.hito.platform.Secret;
 import org.springframework.security.core.Authentication;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -50,8 +51,8 @@ class TakingUpPages {
 
     @PostMapping
     ModelAndView take(
-            @RequestParam(defaultValue = "") String token,
-            @RequestParam(defaultValue = "") String password,
+            @RequestParam(defaultValue = "") @Secret String token,
+            @RequestParam(defaultValue = "") @Secret String password,
             HttpServletRequest request,
             HttpServletResponse response) {
         try {

@@ -3,6 +3,7 @@ package org.hito.organisation.contact.web;
 import java.time.Instant;
 import org.hito.command.ApiView;
 import org.hito.organisation.contact.InviteContact;
+import org.hito.platform.Secret;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -11,7 +12,7 @@ import org.springframework.stereotype.Component;
  *
  * @param path where the person sets a password; null if the link was sent by mail
  */
-record Invited(ContactJson.Told contact, @Nullable String path, Instant expiresAt) {
+record Invited(ContactJson.Told contact, @Secret @Nullable String path, Instant expiresAt) {
 
     @Component
     static class View implements ApiView<InviteContact.Invitation, Invited> {

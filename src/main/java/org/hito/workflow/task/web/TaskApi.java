@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.NotACommand;
 import org.hito.command.SentForm;
-import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.idempotency.Idempotency;
 import org.hito.platform.past.Timeless;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.FormCommands;
@@ -25,7 +25,6 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
-import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
@@ -34,8 +33,6 @@ import tools.jackson.databind.node.ObjectNode;
 @RestController
 @NotACommand(NotACommand.Reason.TASK)
 class TaskApi {
-
-    private static final int MAX_KEY = 200;
 
     /** A form as it is handed out. */
     record FormView(ObjectNode schema, ObjectNode data) {
@@ -130,13 +127,11 @@ class TaskApi {
     @Operation(summary = "Complete a task with the data of its form")
     Map<String, Boolean> complete(
             @PathVariable String id,
-            @RequestBody SentForm sent,
-            @RequestHeader(name = "Idempotency-Key", required = false) @Nullable String key) {
-        if (key != null && (key.isBlank() || key.length() > MAX_KEY)) {
-            throw new BadInput("problem.bad-idempotency-key", MAX_KEY);
-        }
-        complete.execute(id, data(id, sent), key);
-        return Map.of("completed", true);
+            @RequestBody SentForm sent) {
+        Map<String, Boolean> response = Map.of("completed", true);
+        Idempotency.willRespond(response);
+        complete.execute(id, data(id, sent));
+        return response;
     }
 
     /** The data, or null; whoever may not see the task does not learn that something else was wrong. */

@@ -12,6 +12,7 @@ import org.hito.form.FormBody;
 import org.hito.form.FormData;
 import org.hito.form.FormInvalid;
 import org.hito.platform.ProblemException;
+import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.engine.ModelFailure;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.HandleTask;
@@ -106,7 +107,7 @@ class TaskPages {
             if (question.isPresent()) {
                 return question.get().show(model);
             }
-            complete.execute(id, data, null);
+            complete.execute(id, data);
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             return edited(model, taskPage.show(id), handed, typed, invalid.fieldErrors(), locale);
@@ -127,7 +128,7 @@ class TaskPages {
     /** What is sent is the draft until it is taken: whoever leaves a refusal to look something up finds it all again. */
     private ObjectNode keep(String id, Handed handed, MultiValueMap<String, String> typed) {
         ObjectNode data = browser.decode(handed.schema(), typed, handed.initial());
-        handle.typed(id, data);
+        Idempotency.prepare(() -> handle.typed(id, data));
         return data;
     }
 

@@ -1,0 +1,61 @@
+package org.hito.platform.idempotency;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.security.crypto.keygen.Base64StringKeyGenerator;
+import org.springframework.security.crypto.keygen.StringKeyGenerator;
+import org.springframework.stereotype.Component;
+import org.springframework.web.servlet.support.RequestDataValueProcessor;
+
+/** Adds a hidden key to every POST form. Spring uses a single processor for hidden fields, so this wraps the one for the CSRF token. */
+@Component
+class FormKeys implements BeanPostProcessor {
+
+    private static final String POSTS = FormKeys.class.getName() + ".posts";
+    private static final String KEY = FormKeys.class.getName() + ".key";
+    private static final StringKeyGenerator KEYS = new Base64StringKeyGenerator(Base64.getUrlEncoder(), 18);
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        return bean instanceof RequestDataValueProcessor csrf ? new WithKey(csrf) : bean;
+    }
+
+    private record WithKey(RequestDataValueProcessor csrf) implements RequestDataValueProcessor {
+
+        @Override
+        public String processAction(HttpServletRequest request, String action, String method) {
+            request.setAttribute(POSTS, "POST".equalsIgnoreCase(method));
+            return csrf.processAction(request, action, method);
+        }
+
+        /** The forms of one page share a key. Their paths and values distinguish them. */
+        @Override
+        public Map<String, String> getExtraHiddenFields(HttpServletRequest request) {
+            Map<String, String> fields =
+                    new LinkedHashMap<>(Objects.requireNonNullElse(csrf.getExtraHiddenFields(request), Map.of()));
+            if (Boolean.TRUE.equals(request.getAttribute(POSTS))) {
+                if (request.getAttribute(KEY) == null) {
+                    request.setAttribute(KEY, KEYS.generateKey());
+                }
+                fields.put(Idempotency.FIELD, (String) request.getAttribute(KEY));
+            }
+            return fields;
+        }
+
+        @Override
+        public String processFormFieldValue(
+                HttpServletRequest request, @Nullable String name, String value, String type) {
+            return csrf.processFormFieldValue(request, name, value, type);
+        }
+
+        @Override
+        public String processUrl(HttpServletRequest request, String url) {
+            return csrf.processUrl(request, url);
+        }
+    }
+}

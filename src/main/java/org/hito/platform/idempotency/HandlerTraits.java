@@ -1,0 +1,15 @@
+package org.hito.platform.idempotency;
+
+import java.util.List;
+import org.springframework.core.MethodParameter;
+import org.springframework.web.method.HandlerMethod;
+
+/** What the command declarations say about a request handler. */
+public interface HandlerTraits {
+
+    /** The parameters through which the handler or its command receives input. */
+    List<MethodParameter> inputs(HandlerMethod handler);
+
+    /** Whether a page's handler must run for every request, as for previews, drafts and signing in. */
+    boolean alwaysRuns(HandlerMethod handler);
+}

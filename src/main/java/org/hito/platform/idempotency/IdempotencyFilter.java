@@ -1,0 +1,39 @@
+package org.hito.platform.idempotency;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+import org.springframework.web.filter.OncePerRequestFilter;
+
+/** Makes the body of a keyed request readable twice, and lets its duplicates proceed however it ends. */
+@Component
+class IdempotencyFilter extends OncePerRequestFilter {
+
+    private final ObjectProvider<KeyedRequests> requests;
+
+    IdempotencyFilter(ObjectProvider<KeyedRequests> requests) {
+        this.requests = requests;
+    }
+
+    @Override
+    protected boolean shouldNotFilter(HttpServletRequest request) {
+        return !request.getMethod().equals("POST");
+    }
+
+    @Override
+    protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws ServletException, IOException {
+        try {
+            chain.doFilter(
+                    request.getHeader(Idempotency.HEADER) == null ? request : new RereadableRequest(request), response);
+        } finally {
+            if (request.getAttribute(KeyedRequest.ATTRIBUTE) instanceof KeyedRequest keyed) {
+                requests.getObject().end(keyed);
+            }
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package org.hito.platform.idempotency;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.hito.platform.StateMoved;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/** Decides whether a request runs or gets an earlier response. A request that waits holds no database connection. */
+@Component
+class KeyedRequests {
+
+    private static final Logger LOG = LoggerFactory.getLogger(KeyedRequests.class);
+    private static final Duration MAX_WAIT = Duration.ofMinutes(1);
+
+    /** Another instance gets three seconds between its commit and storing its response. */
+    private static final int MAX_POLLS = 30;
+
+    private static final long POLL_MILLIS = 100;
+
+    private record Running(UUID attempt, CountDownLatch done) {}
+
+    private record SecretForm(String fingerprint, Instant sentAt) {}
+
+    /** Duplicates on this instance queue here, so that they do not repeat work outside the transaction, such as sending a mail. */
+    private final Map<String, Running> running = new ConcurrentHashMap<>();
+
+    /** A double click must be told from a changed ballot or password. Those fingerprints stay in memory, by attempt, for a short time. */
+    private final Map<UUID, SecretForm> secretForms = new ConcurrentHashMap<>();
+
+    private final IdempotencyKeys keys;
+    private final Clock clock;
+
+    KeyedRequests(IdempotencyKeys keys, Clock clock) {
+        this.keys = keys;
+        this.clock = clock;
+    }
+
+    /** Waits for running duplicates, and returns the response to replay. If there is none, the request runs. */
+    Optional<StoredResponse> begin(KeyedRequest request) {
+        Running mine = new Running(request.attempt, new CountDownLatch(1));
+        Running other;
+        try {
+            while ((other = running.putIfAbsent(request.id, mine)) != null) {
+                if (!other.done.await(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)) {
+                    throw stillRunning();
+                }
+            }
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+            throw stillRunning();
+        }
+        return earlierResponse(request);
+    }
+
+    /** Stores the response of a request that succeeded. */
+    void succeeded(KeyedRequest request, StoredResponse response) {
+        request.finished = true;
+        if (request.page && request.secretInput) {
+            secretForms.put(request.attempt, new SecretForm(request.fingerprint, clock.instant()));
+        }
+        if (!request.applied || !response.equals(request.response)) {
+            request.response = response;
+            try {
+                keys.save(request);
+            } catch (DataAccessException failure) {
+                // The effect has committed with its key, so the caller should still get the response.
+                LOG.warn("Could not store a response for retries", failure);
+            }
+        }
+    }
+
+    /**
+     * Ends a request that did not succeed. The cause may be a duplicate on another instance, whose response is then returned.
+     *
+     * @param rejected whether the handler rejected the request, so that anything it has committed is only a record of the attempt
+     */
+    Optional<StoredResponse> failed(KeyedRequest request, boolean rejected) {
+        request.finished = true;
+        if (!request.applied) {
+            return earlierResponse(request);
+        }
+        if (rejected && request.response.equals(StoredResponse.UNKNOWN)) {
+            keys.release(request);
+        }
+        return Optional.empty();
+    }
+
+    /** Lets the next duplicate proceed. */
+    void end(KeyedRequest request) {
+        request.finished = true;
+        Running mine = running.get(request.id);
+        if (mine != null && mine.attempt.equals(request.attempt)) {
+            running.remove(request.id);
+            mine.done.countDown();
+        }
+    }
+
+    private Optional<StoredResponse> earlierResponse(KeyedRequest request) {
+        for (int polls = 0; ; polls++) {
+            IdempotencyKeys.UsedKey used = keys.find(request.id).orElse(null);
+            if (used == null) {
+                return Optional.empty();
+            }
+            boolean same = isSame(request, used);
+            if (used.expired() || (request.page && !same)) {
+                request.replaces = used.attempt();
+                return Optional.empty();
+            }
+            if (!same) {
+                request.finished = true;
+                throw keyReused(request);
+            }
+            if (used.response().complete() || polls == MAX_POLLS) {
+                return Optional.of(used.response());
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+        }
+    }
+
+    private boolean isSame(KeyedRequest request, IdempotencyKeys.UsedKey used) {
+        if (!used.target().equals(request.target)) {
+            return false;
+        }
+        if (used.fingerprint() != null) {
+            return used.fingerprint().equals(request.fingerprint);
+        }
+        // The API does not compare secret input, or trying each option with a used key would reveal a ballot.
+        SecretForm form = secretForms.get(used.attempt());
+        return !request.page || (form != null && form.fingerprint.equals(request.fingerprint));
+    }
+
+    @Scheduled(initialDelayString = "1m", fixedDelayString = "1m")
+    void forgetSecretForms() {
+        Instant oldest = clock.instant().minus(MAX_WAIT);
+        secretForms.values().removeIf(it -> it.sentAt.isBefore(oldest));
+    }
+
+    static StateMoved keyReused(KeyedRequest request) {
+        return StateMoved.slip(request.page ? "problem.form-already-sent" : "problem.idempotency-key-used");
+    }
+
+    private static StateMoved stillRunning() {
+        return StateMoved.slip("problem.request-still-running");
+    }
+}

@@ -1,0 +1,5 @@
+/** Makes a POST take effect once: retries of API requests with a key, and double clicks on pages. See {@code src/docs/safe-writes.md}. */
+@NullMarked
+package org.hito.platform.idempotency;
+
+import org.jspecify.annotations.NullMarked;
