@@ -10,6 +10,7 @@ import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
+import org.hito.platform.idempotency.Idempotency;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ApplicationArguments;
@@ -93,11 +94,11 @@ public class FirstAdministrator implements ApplicationRunner {
         if (!isOpen()) {
             throw new NotFound("problem.not-found");
         }
-        throttle.enter("first administrator", address);
+        Idempotency.prepare(() -> throttle.enter("first administrator", address));
         if (!right(claim.token.strip())) {
             rules.check().refuse("token", "option").enforce();
         }
-        throttle.succeeded("first administrator", address);
+        Idempotency.prepare(() -> throttle.succeeded("first administrator", address));
         String username = claim.username.strip().toLowerCase(Locale.ROOT);
         rules.check()
                 .username(username)

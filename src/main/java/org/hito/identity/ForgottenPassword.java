@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import org.hito.platform.idempotency.Idempotency;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -71,7 +72,7 @@ public class ForgottenPassword {
      */
     public CompletableFuture<Void> ask(String typed, String to, String address) {
         String who = typed.strip().toLowerCase(Locale.ROOT);
-        throttle.enter("forgotten password of " + who, address);
+        Idempotency.prepare(() -> throttle.enter("forgotten password of " + who, address));
         return mail.leaves() && !who.isEmpty()
                 ? CompletableFuture.runAsync(() -> write(who, to)).exceptionally(ForgottenPassword::told)
                 : CompletableFuture.completedFuture(null);

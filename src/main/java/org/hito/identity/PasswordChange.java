@@ -8,6 +8,7 @@ import org.hito.audit.Trail;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
+import org.hito.platform.idempotency.Idempotency;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.security.crypto.password.PasswordEncoder;
@@ -73,12 +74,12 @@ public class PasswordChange {
     /** @param session id of the session that stays open, or null */
     void own(String current, String fresh, @Nullable String session) {
         Person person = person(currentActor.person());
-        throttle.enter(person.username, "own password");
+        Idempotency.prepare(() -> throttle.enter(person.username, "own password"));
         String hash = person.passwordHash;
         if (hash == null || SignIn.tooLong(current) || !passwords.matches(current, hash)) {
             rules.check().refuse("current", "option").enforce();
         }
-        throttle.succeeded(person.username, "own password");
+        Idempotency.prepare(() -> throttle.succeeded(person.username, "own password"));
         rules.check().password("password", fresh, person.username).enforce();
         set(person, fresh, session, "identity.password-changed");
     }

@@ -1,5 +1,7 @@
 package org.hito.journey;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -10,9 +12,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import org.hito.platform.idempotency.Idempotency;
 import org.hito.testing.As;
+import org.hito.testing.SendsTwice;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -172,6 +177,25 @@ public class ApiClient {
     }
 
     private Answer exchange(HttpRequest request) {
+        String path = request.uri().getPath();
+        if (!SendsTwice.appliesTo(request.method(), path)) {
+            return exchangeOnce(request);
+        }
+        HttpRequest keyed = HttpRequest.newBuilder(request, (name, value) -> true)
+                .header(Idempotency.HEADER, UUID.randomUUID().toString())
+                .build();
+        Answer first = exchangeOnce(keyed);
+        if (first.status < 300) {
+            HttpResponse<String> second = exchangeOnce(keyed).must(first.status).raw;
+            assertThat(second.headers().firstValue(Idempotency.REPLAYED)).hasValue("true");
+            assertThat(second.headers().firstValue("Location"))
+                    .isEqualTo(first.raw.headers().firstValue("Location"));
+            SendsTwice.assertSameBody(path, first.raw.body(), second.body());
+        }
+        return first;
+    }
+
+    private Answer exchangeOnce(HttpRequest request) {
         try {
             HttpResponse<String> response = http.send(request, BodyHandlers.ofString());
             String body = response.body();

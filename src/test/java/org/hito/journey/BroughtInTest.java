@@ -20,8 +20,10 @@ import org.hito.creation.arrival.LateCouncil;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -37,6 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Initiatives that lived before they came here go on where they stand, by the first options of every form. */
 @HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
 @ActiveProfiles("demo")
+@ExtendWith(SendsTwice.class)
 class BroughtInTest {
 
     private static final int MOST_STEPS = 120;

@@ -13,13 +13,16 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import org.hito.council.condition.ConditionLapsed;
 import org.hito.council.item.ItemKind;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 
 /** The money of a project, whichever way it comes in and leaves: by gates, and by what is contributed to it. */
+@ExtendWith(SendsTwice.class)
 class ProjectMoneyTest extends ProjectJourney {
 
     @Autowired

@@ -8,8 +8,10 @@ import java.util.Map;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -20,6 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** A working group: who joins and leaves it, what its members see and do, and what is left of it when it is closed. */
 @HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
 @ActiveProfiles("demo")
+@ExtendWith(SendsTwice.class)
 class WorkingGroupTest {
 
     @LocalServerPort

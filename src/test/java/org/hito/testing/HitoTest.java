@@ -63,6 +63,7 @@ import org.springframework.test.context.TestExecutionListeners;
     HandMadeRecords.class,
     MinutesScene.class,
     NotificationScene.class,
+    SendsTwice.Hook.class,
     Statements.class,
     TestPeople.class,
     TestSessions.class

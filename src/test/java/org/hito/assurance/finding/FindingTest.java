@@ -12,7 +12,9 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.MediaType;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -21,6 +23,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 
 /** What an auditor finds goes to whoever answers, and back, until it is closed; nobody else knows of it. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class FindingTest {
 
     private static final String WRITTEN =

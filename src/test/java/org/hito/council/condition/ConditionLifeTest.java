@@ -31,11 +31,13 @@ import org.hito.platform.MovableClock;
 import org.hito.platform.NotAllowed;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.context.event.ApplicationEvents;
@@ -48,6 +50,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** A condition from the resolution that set it to its end, by the real use cases and processes. */
 @HitoTest
 @RecordApplicationEvents
+@ExtendWith(SendsTwice.class)
 class ConditionLifeTest {
 
     private static final LocalDate DUE = LocalDate.of(2031, 5, 1);

@@ -11,8 +11,10 @@ import org.hito.council.minutes.MinutesScene.Council;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -22,6 +24,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 
 /** Minutes as a client of the interface and a reader of the page meet them. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class MinutesWebTest {
 
     private static final String SIGN =

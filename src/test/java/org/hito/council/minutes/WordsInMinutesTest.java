@@ -27,9 +27,11 @@ import org.hito.platform.StateMoved;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
@@ -39,6 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Chair and secretary word the draft; the record stays, nobody writes over another unread, and the approval freezes all of it. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class WordsInMinutesTest {
 
     private static final Pattern TOPIC = Pattern.compile("name=\"_topic\" value=\"([^\"]*)\"");

@@ -17,7 +17,9 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.test.web.servlet.MockMvc;
@@ -25,6 +27,7 @@ import org.springframework.test.web.servlet.MockMvc;
 /** A point that the chair takes as approved unless somebody objects. */
 @HitoTest
 @AutoConfigureMockMvc
+@ExtendWith(SendsTwice.class)
 class ConsentTest {
 
     @Autowired

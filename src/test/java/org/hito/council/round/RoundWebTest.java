@@ -16,13 +16,16 @@ import org.hito.identity.Tokens;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
 /** Rounds and bodies as a client of the interface meets them. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class RoundWebTest {
 
     private static final String APPROVE = "{\"data\":{\"vote\":\"APPROVE\"}}";

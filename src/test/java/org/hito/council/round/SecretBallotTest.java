@@ -27,7 +27,9 @@ import org.hito.platform.StateMoved;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
@@ -39,6 +41,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Secret ballots as members cast them, and what the database knows of them before and after. */
 @HitoTest
 @AutoConfigureMockMvc
+@ExtendWith(SendsTwice.class)
 class SecretBallotTest {
 
     private static final String BALLOT = "{\"data\":{\"vote\":\"%s\",\"grounds\":\"%s\"}}";
@@ -313,6 +316,30 @@ class SecretBallotTest {
 
         assertThat(scene.last(council).end().outcome()).isEqualTo(Outcome.RETURNED);
         assertThat(scene.last(council).secretGrounds()).isEmpty();
+    }
+
+    @Test
+    void an_idempotency_key_stores_no_fingerprint_of_a_ballot() {
+        Before council = scene.council(3, Rules.secretBallot(), List.of());
+        opened(council, scene.secretary(council), 3);
+        String count = "SELECT count(fingerprint) FROM idempotency_key";
+        long before = jdbc.sql(count).query(Long.class).single();
+        String task = task(council.chair()) + "/complete";
+        String page = "/rounds/" + scene.last(council).id() + "/ballot";
+
+        // A 409 for the second vote would reveal that the first one was different.
+        for (String vote : List.of("RETURN", "REJECT")) {
+            client.ok(council.chair(), post(task).header("Idempotency-Key", "1"), BALLOT.formatted(vote, ""));
+        }
+        // One member goes back and changes the vote. The last one double-clicks and closes the round.
+        List<String> votes = List.of("REJECT", "RETURN", "RETURN", "RETURN");
+        for (int i = 0; i < votes.size(); i++) {
+            var voter = as.visitor(council.members().get(1 + i / 2));
+            Answer.of(mvc, 302, post(page).with(voter).param("_key", "1").param("vote", votes.get(i)));
+        }
+
+        assertThat(scene.last(council).tally().count(Vote.RETURN)).isEqualTo(3);
+        assertThat(jdbc.sql(count).query(Long.class).single()).isLessThanOrEqualTo(before);
     }
 
     /** The milestone is the only point of a session, voted on in secret by whoever is there. */

@@ -18,8 +18,10 @@ import org.hito.identity.Tokens;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
@@ -27,6 +29,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 
 /** Rules, substitutes, claims and what is shown of the count, as a client of the interface meets them. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class RuleWebTest {
 
     private static final String APPROVE = "{\"data\":{\"vote\":\"APPROVE\"}}";

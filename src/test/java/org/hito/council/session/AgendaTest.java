@@ -17,7 +17,9 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -29,6 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** What an agenda may hold besides votes: its order, what is heard, who presents it, and files to read. */
 @HitoTest
 @AutoConfigureMockMvc
+@ExtendWith(SendsTwice.class)
 class AgendaTest {
 
     private static final String MILESTONE = "M1 Actores movilizados";

@@ -18,9 +18,11 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.hito.workflow.task.Awaited;
 import org.hito.workflow.task.Notices;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -29,6 +31,7 @@ import org.springframework.test.web.servlet.MockMvc;
 /** What happens around a vote: when it closes, what members ask, say by phone or too late, and who comes to a session. */
 @HitoTest
 @AutoConfigureMockMvc
+@ExtendWith(SendsTwice.class)
 class BeforeTheVoteTest {
 
     private static final ZoneId HERE = ZoneId.of("America/Bogota");

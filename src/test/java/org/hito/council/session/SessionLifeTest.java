@@ -23,13 +23,16 @@ import org.hito.council.rule.Rules;
 import org.hito.platform.MovableClock;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 
 /** A session from its convening to its end, as clients of the interface hold it. */
 @HitoTest
 @AutoConfigureMockMvc
+@ExtendWith(SendsTwice.class)
 class SessionLifeTest {
 
     private static final String APPROVE = "{\"data\":{\"vote\":\"APPROVE\"}}";

@@ -22,8 +22,10 @@ import org.hito.identity.Tokens;
 import org.hito.initiative.Phase;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.hito.workflow.task.FormCommands;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -35,6 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Initiatives, their dossier and their actors over HTTP, as pages without script and as data. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class CreationWebTest {
 
     private static final String GROUNDS = "{\"grounds\":\"Se espera a un socio\"}";

@@ -22,10 +22,12 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.HonestActs;
+import org.hito.testing.SendsTwice;
 import org.hito.workflow.task.MyTasks.TaskView;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
@@ -33,6 +35,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** An encounter after it was convened: it changes, is called off, and what was recorded of it is put right. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class ChangedEncountersTest extends HonestActs {
 
     ChangedEncountersTest() {

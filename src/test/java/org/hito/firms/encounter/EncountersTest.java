@@ -18,9 +18,11 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.HonestActs;
+import org.hito.testing.SendsTwice;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
@@ -28,6 +30,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Encounters by the interface: convened, planned, seen at the door, and what came of them. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class EncountersTest extends HonestActs {
 
     EncountersTest() {

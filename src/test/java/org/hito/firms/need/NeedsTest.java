@@ -15,7 +15,9 @@ import org.hito.organisation.register.ActorRegister;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
@@ -23,6 +25,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** What firms need: from forms of the phases and from the team, and what answers it. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class NeedsTest {
 
     @Autowired

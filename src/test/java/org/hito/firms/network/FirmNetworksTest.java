@@ -15,7 +15,9 @@ import org.hito.organisation.register.KnownFirm;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
@@ -23,6 +25,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Firms form a network, come and go, do things together, and change its rules in a meeting. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class FirmNetworksTest {
 
     @Autowired

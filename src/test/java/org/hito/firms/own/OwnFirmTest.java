@@ -20,8 +20,10 @@ import org.hito.organisation.register.Organisations;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
@@ -30,6 +32,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Somebody of a firm is invited, sees and says what is the firm's own, and is out with the consent. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class OwnFirmTest {
 
     private static final String PASSWORD = "tres gatos en Bello";

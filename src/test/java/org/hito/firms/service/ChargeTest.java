@@ -24,8 +24,10 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
@@ -33,6 +35,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 
 /** A charged service leaves an amount due, paid in part or whole with the receipt, never more, and beside contributions. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class ChargeTest {
 
     private static final LocalDate LONG_AGO = LocalDate.of(2025, 3, 3);

@@ -25,14 +25,17 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
 /** A free service of the same line is not given to a firm twice (Q38), in whichever initiative, unless the council allows it. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class ServiceDeliveryTest {
 
     @Autowired

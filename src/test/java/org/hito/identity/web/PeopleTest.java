@@ -24,7 +24,9 @@ import org.hito.identity.TestPeople;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -32,6 +34,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class PeopleTest {
 
     private static final String PASSWORD = "cuatro hitos en marcha";

@@ -22,7 +22,9 @@ import org.hito.results.start.StartingPoints;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
@@ -30,6 +32,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 
 /** Actions of a year under way: from where they begin, and what their owners say of them without an account. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class ActionLinksTest {
 
     private static final int YEAR = 2031;

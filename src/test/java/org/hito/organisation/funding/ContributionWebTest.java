@@ -22,14 +22,17 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
 /** Contributions by API: recorded, received in parts, spent no further than received, withdrawn, and by whom. */
 @HitoTest
+@ExtendWith(SendsTwice.class)
 class ContributionWebTest {
 
     private static final String TODAY = LocalDate.now(ZoneOffset.UTC).toString();

@@ -30,7 +30,9 @@ import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
 import org.hito.testing.HonestActs;
+import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -39,6 +41,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 
 @HitoTest
 @AutoConfigureMockMvc
+@ExtendWith(SendsTwice.class)
 class MergeActorsTest extends HonestActs {
 
     MergeActorsTest() {
