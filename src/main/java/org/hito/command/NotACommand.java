@@ -22,6 +22,8 @@ public @interface NotACommand {
     enum Reason {
         /** Opens or closes a browser session, or runs a step of signing in. It needs no API route. */
         SIGN_IN,
+        /** Creates an API token, for which the API takes a password instead of a token. */
+        TOKEN,
         /** Redraws part of a form, or saves a draft of it. It needs no API route. */
         FORM_SUPPORT,
         /** Computes a preview or an export, and changes no record. */

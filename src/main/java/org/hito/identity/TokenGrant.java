@@ -2,7 +2,9 @@ package org.hito.identity;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.UUID;
+import org.hito.platform.idempotency.KeyNamespace;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -12,7 +14,12 @@ import org.springframework.security.core.context.SecurityContextHolder;
  *
  * @param topics the external task topics of a WORKER token, or null for every topic
  */
-public record TokenGrant(UUID id, TokenScope scope, @Nullable List<String> topics) {
+public record TokenGrant(UUID id, TokenScope scope, @Nullable List<String> topics) implements KeyNamespace {
+
+    @Override
+    public String keyNamespace() {
+        return scope == TokenScope.WRITE ? "" : ":" + scope + (topics == null ? "" : new TreeSet<>(topics));
+    }
 
     /** The grant of the current request's token. Empty in a browser session. */
     public static Optional<TokenGrant> current() {

@@ -24,6 +24,8 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.NotSignedIn;
 import org.hito.platform.PageOf;
 import org.hito.platform.Secret;
+import org.hito.platform.idempotency.AuthenticatesCaller;
+import org.hito.platform.idempotency.Idempotency;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpHeaders;
@@ -64,7 +66,8 @@ class TokenApi {
     @Operation(
             summary = "Create a token, with your user name and password",
             requestBody = @RequestBody(content = @Content(mediaType = "application/json", schema = @Schema(implementation = TokenRequest.class))))
-    @NotACommand(NotACommand.Reason.SIGN_IN)
+    @AuthenticatesCaller
+    @NotACommand(NotACommand.Reason.TOKEN)
     ResponseEntity<NewToken> make(
             @RequestHeader(name = HttpHeaders.AUTHORIZATION, required = false) @Nullable String authorization,
             HttpServletRequest request) throws IOException {
@@ -75,6 +78,7 @@ class TokenApi {
         if (second.stream().anyMatch(it -> it.askedOf(known, request.isSecure()))) {
             throw new NotAllowed("problem.token-needs-passkey");
         }
+        Idempotency.authenticated(known.id());
         TokenTerms terms = policy.terms(known, reader.read(request));
         Tokens.Made made = tokens.make(known.id(), terms);
         return ResponseEntity.status(HttpStatus.CREATED).body(new NewToken(made.id(), made.token(), made.expiresAt(), terms.name(), terms.scope(), terms.topics()));

@@ -24,6 +24,7 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.CannotCreateTransactionException;
+import org.springframework.transaction.TransactionSystemException;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.HandlerInterceptor;
@@ -108,7 +109,7 @@ class IdempotencyInterceptor implements HandlerInterceptor, HandlerExceptionReso
     private static String caller(HttpServletRequest request, RequestContent content) {
         Authentication authentication = SecurityContextHolder.getContext().getAuthentication();
         return authentication != null && authentication.getPrincipal() instanceof PersonPrincipal person
-                ? person.personId().toString()
+                ? person.personId() + (authentication.getDetails() instanceof KeyNamespace it ? it.keyNamespace() : "")
                 : content.linkToken().map(Sha256::hex).orElseGet(request::getRemoteAddr);
     }
 
@@ -172,7 +173,8 @@ class IdempotencyInterceptor implements HandlerInterceptor, HandlerExceptionReso
         if (keyed == null) {
             return Optional.empty();
         }
-        if (failure instanceof DataAccessResourceFailureException || failure instanceof CannotCreateTransactionException) {
+        if (failure instanceof DataAccessResourceFailureException || failure instanceof CannotCreateTransactionException
+                || failure instanceof TransactionSystemException) {
             // Asking an unreachable database again would only delay the error.
             keyed.finished = true;
             return Optional.empty();

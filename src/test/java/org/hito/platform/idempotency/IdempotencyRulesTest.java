@@ -40,8 +40,8 @@ class IdempotencyRulesTest {
     private static final Pattern SECRET_LOOKING =
             Pattern.compile("(?i).*(token|secret|password|link|url|path|address)|current");
 
-    /** Fields that look like secrets but are not. */
-    private static final Set<String> HARMLESS = Set.of();
+    /** Fields that look like secrets but are not. A webhook's URL is only hashed, so that another URL gives 409. */
+    private static final Set<String> HARMLESS = Set.of("CommunityJson.address", "NetworkPages.address", "SentCommunity.address", "WebhookRequest.url", "WebhookPages.url");
 
     @Autowired
     @Qualifier("requestMappingHandlerMapping")

@@ -16,10 +16,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.hito.creation.phase.CreationScene;
+import org.hito.identity.TestPeople;
 import org.hito.identity.erasure.DataErased;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -152,10 +155,11 @@ class IdempotencyTest {
     @Test
     void anUploadIsComparedByItsContent() {
         String first = Answer.of(mvc, 201, upload("uno"));
+        List<String> auditLog = scene.trail(stage);
 
         assertThat(Answer.of(mvc, 201, upload("uno"))).isEqualTo(first);
         Answer.of(mvc, 409, upload("dos"));
-        assertThat(scene.trail(stage)).filteredOn(it -> it.contains("uploaded")).hasSize(1);
+        assertThat(scene.trail(stage)).isEqualTo(auditLog);
     }
 
     @Test
@@ -168,6 +172,26 @@ class IdempotencyTest {
         assertThat(stored()).doesNotContain("Eulalia");
         assertThat(Answer.of(mvc, 201, comment("Llamar a Eulalia"))).contains(id).doesNotContain("Eulalia");
         assertThat(comments()).isOne();
+    }
+
+    @Test
+    void aTokenIsCreatedOnceAndItsReplayNeedsThePassword(@Autowired TestPeople people) {
+        String name = people.withPassword("u" + key, "right").username();
+        Function<String, RequestBuilder> create = password -> keyed("/api/tokens")
+                .header("Authorization", "Basic " + HttpHeaders.encodeBasicAuth(name, password, null))
+                .content("{\"scope\":\"READ\"}");
+        String first = Answer.of(mvc, 201, create.apply("right"));
+        String token = JsonPath.read(first, "$.token");
+
+        assertThat(Answer.of(mvc, 201, create.apply("right")))
+                .contains(JsonPath.<String>read(first, "$.id"))
+                .doesNotContain("token");
+        Answer.of(mvc, 401, create.apply("wrong"));
+        assertThat(stored()).doesNotContain(token);
+
+        Supplier<MockHttpServletRequestBuilder> write = () -> post("/api/calendar/address").header(Idempotency.HEADER, "1");
+        send(write.get().with(as.person(name)));
+        Answer.of(mvc, 403, write.get().header("Authorization", "Bearer " + token));
     }
 
     @Test
