@@ -7,6 +7,7 @@ import "./autosave.js";
 import "./busy.js";
 import "./double-click.js";
 import "./confirm.js";
+import "./copy.js";
 import "./frame.js";
 import "./grid.js";
 import "./names.js";

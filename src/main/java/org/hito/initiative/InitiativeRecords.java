@@ -2,12 +2,13 @@ package org.hito.initiative;
 
 import static org.hito.audit.record.ReadRule.READERS;
 
-import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import org.hito.audit.LoggedReads;
 import org.hito.audit.record.PageContent;
+import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.identity.People;
 import org.springframework.stereotype.Component;
 
 /** Declares initiatives. */
@@ -15,9 +16,11 @@ import org.springframework.stereotype.Component;
 class InitiativeRecords implements RecordDeclaration, LoggedReads {
 
     private final InitiativeAccess access;
+    private final People people;
 
-    InitiativeRecords(InitiativeAccess access) {
+    InitiativeRecords(InitiativeAccess access, People people) {
         this.access = access;
+        this.people = people;
     }
 
     @Override
@@ -28,6 +31,7 @@ class InitiativeRecords implements RecordDeclaration, LoggedReads {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("initiative", "initiative")
+                .liveTable(InitiativeLiveTables.initiatives(people))
                 .readableBy(READERS)
                 .notSearchable("Finder adds initiatives to the results from InitiativeList")
                 .events("initiative.described", "initiative.registered", "initiative.registration-corrected")

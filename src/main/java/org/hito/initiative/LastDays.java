@@ -2,6 +2,10 @@ package org.hito.initiative;
 
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
@@ -28,5 +32,12 @@ public class LastDays {
     LocalDate of(Initiative initiative) {
         Instant closed = initiative.closedAt();
         return closed == null || initiative.status() != InitiativeStatus.CLOSED ? null : calendar.dayOf(closed);
+    }
+
+    /** The last days of the closed ones among these initiatives. */
+    public Map<UUID, LocalDate> ofClosed(Set<UUID> ids) {
+        Map<UUID, LocalDate> days = new HashMap<>();
+        initiatives.all(ids).forEach(it -> Optional.ofNullable(of(it)).ifPresent(day -> days.put(it.id(), day)));
+        return days;
     }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
@@ -22,7 +23,19 @@ public final class ReadOnce {
 
     private static final String READING = ReadOnce.class.getName() + ".reading";
 
+    private static final String CACHED = ReadOnce.class.getName() + ".cached.";
+
     private ReadOnce() {}
+
+    /** Empties the cache, so that a request that reads in batches does not keep them all. */
+    public static void clear() {
+        RequestAttributes page = page();
+        if (page != null) {
+            Stream.of(page.getAttributeNames(RequestAttributes.SCOPE_REQUEST))
+                    .filter(it -> it.startsWith(CACHED))
+                    .forEach(it -> page.removeAttribute(it, RequestAttributes.SCOPE_REQUEST));
+        }
+    }
 
     /** Caches repeated reads during this work as well. The work must not change anything. */
     public static <T> T during(Supplier<T> work) {
@@ -90,7 +103,7 @@ public final class ReadOnce {
     }
 
     private static String name(Record of) {
-        return of.getClass().getName() + of + "@" + PastMoment.read();
+        return CACHED + of.getClass().getName() + of + "@" + PastMoment.read();
     }
 
     /** Whether somebody looks at a page, so that reading more at once spares reading again. */

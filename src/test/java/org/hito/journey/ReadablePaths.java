@@ -84,7 +84,10 @@ public final class ReadablePaths {
             }
         }
         // what prints all papers of its thing does so alike for each
-        int most = pattern.matches(".*(proof\\.zip|dossier\\.pdf|history\\.(csv|json))") ? 1 : filled.size();
+        boolean papers = pattern.matches(".*(proof\\.zip|dossier\\.pdf|history\\.(csv|json))");
+        // every table is read as CSV, which has all rows; the other formats show the same
+        boolean sameRows = first.equals("tables") && !pattern.equals("/tables/{name}.csv");
+        int most = papers || sameRows ? 1 : filled.size();
         return filled.stream()
                 .limit(most)
                 .map(it -> it.replaceAll("\\{[^}]+}", UNKNOWN))
@@ -99,6 +102,9 @@ public final class ReadablePaths {
             case "initiatives" -> initiatives();
             case "tasks" -> ids("SELECT id FROM inbox_task ORDER BY state DESC, id");
             case "forms" -> List.of("register-initiative", "vote-on-milestone", "nothing");
+            case "tables" -> client.get("auditor", "/api/tables").must(200).body().path("items").valueStream()
+                    .map(it -> it.path("name").asString())
+                    .toList();
             case "audit" -> List.of("system", "nothing");
             case "models" -> ids("SELECT DISTINCT key_ FROM act_re_procdef");
             case "incidents" -> ids("SELECT id_ FROM act_ru_job WHERE retries_ = 0");

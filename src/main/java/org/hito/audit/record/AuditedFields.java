@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -85,6 +86,14 @@ record AuditedFields<T>(@Nullable Function<T, UUID> initiative, List<Field<T>> f
 
     private static String select(String column, String name) {
         return column + " AS \"" + name + "\"";
+    }
+
+    /** The name of the field that selects this column unchanged, unless it is the id. */
+    Optional<String> fieldOf(String column) {
+        return fields.stream()
+                .filter(it -> !it.identifies && select(column, it.name).equals(it.select))
+                .map(Field::name)
+                .findFirst();
     }
 
     boolean isEmpty() {

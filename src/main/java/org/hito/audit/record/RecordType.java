@@ -225,6 +225,18 @@ public final class RecordType<T> {
         return with(new Aspect.NotSearchable(reason));
     }
 
+    // Live tables
+
+    /** Offers the record, or a part of it, to Excel and Power BI. */
+    public RecordType<T> liveTable(LiveTable declared) {
+        return with(declared);
+    }
+
+    /** The same for a simple record, with its audited columns in camel case. The table's name is permanent. */
+    public RecordType<T> liveTable(String tableName) {
+        return with(new LiveTable.OfAuditedFields(tableName));
+    }
+
     // Audit events
 
     /** Audit events that follow the record's read rule. Their sentences are {@code trail.<event>}. */

@@ -4,7 +4,7 @@ import java.util.function.UnaryOperator;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
 /**
- * Builds the SQL conditions that limit a search to what the current user may read. A condition may always use the parameters {@code
+ * Builds the SQL conditions that limit a search or a live table to what the current user may read. A condition may always use the parameters {@code
  * :person} and {@code :bodies}, the bodies in which that person has a seat. Auditors need no condition.
  */
 public interface SearchScope {

@@ -34,8 +34,12 @@ public record Searchable(
      * @param url the page to open, with columns in braces: {@code /needs/{it.id}}
      */
     public static Searchable of(String type, String from, String title, String url) {
-        String link = "concat('" + url.replace("{", "', ").replace("}", ", '") + "')";
-        return new Searchable(type, from, List.of(title), title, link, "it.initiative", "NULL", "NULL", null, null);
+        return new Searchable(type, from, List.of(title), title, link(url), "it.initiative", "NULL", "NULL", null, null);
+    }
+
+    /** The SQL for a path with columns in braces. */
+    static String link(String url) {
+        return "concat('" + url.replace("{", "', ").replace("}", ", '") + "')";
     }
 
     /** Matches these instead of the title. One of them must contain all words. Each needs an index on {@code searchable_text(text)}. */

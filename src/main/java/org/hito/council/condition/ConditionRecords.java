@@ -115,6 +115,7 @@ class ConditionRecords implements RecordDeclaration, LoggedReads {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("condition", "council_condition")
+                .liveTable(ConditionLiveTable.of(conditions))
                 .searchable(Searchable.of("condition", "council_condition it", "it.text", "/conditions/{it.id}")
                         .inInitiative("(SELECT initiative FROM council_item WHERE id = it.item)")
                         .dated("it.due")

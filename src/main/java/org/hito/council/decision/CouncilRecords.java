@@ -9,8 +9,6 @@ import static org.hito.audit.record.ReadRule.AUDITORS;
 import static org.hito.audit.record.ReadRule.READERS;
 import static org.hito.audit.record.RetentionClass.DECISIONS;
 
-import org.hito.council.item.ReaderScope;
-import org.hito.audit.record.PublishedEvents;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +24,13 @@ import org.hito.audit.HistoryEntry;
 import org.hito.audit.LoggedReads;
 import org.hito.audit.record.EntryLinks;
 import org.hito.audit.record.PageContent;
+import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.hito.council.item.OwnPapers;
+import org.hito.council.item.ReaderScope;
 import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.CouncilTrail;
 import org.hito.council.round.Round;
@@ -193,6 +193,7 @@ class CouncilRecords implements RecordDeclaration, LoggedReads {
                                 "council.vote-phoned")
                         .retainedAs(DECISIONS),
                 RecordType.of("round", "council_round")
+                .liveTable(DecisionLiveTable.of(readers))
                         .notSearchable("Finder adds decisions to the results from RoundList.find")
                         .parts("council_vote_asked")
                         .readableBy(READERS)

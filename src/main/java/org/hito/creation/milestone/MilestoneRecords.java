@@ -7,8 +7,6 @@ import static org.hito.audit.Comparison.UNTOLD;
 import static org.hito.audit.record.ReadRule.READERS;
 import static org.hito.audit.record.RetentionClass.DECISIONS;
 
-import org.hito.council.rule.Outcome;
-import org.hito.audit.record.PublishedEvents;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -17,10 +15,13 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.record.PageContent;
+import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
+import org.hito.council.rule.Outcome;
 import org.hito.creation.phase.Remarks;
+import org.hito.initiative.InitiativeLiveTables;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -64,6 +65,7 @@ class MilestoneRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("milestone", "initiative_milestone")
+                .liveTable(InitiativeLiveTables.milestones())
                 .parts("creation_remark")
                 .readableBy(READERS)
                 .events(

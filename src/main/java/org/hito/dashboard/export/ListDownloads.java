@@ -14,6 +14,7 @@ import org.hito.platform.web.Csv;
 import org.hito.platform.web.Frame;
 import org.hito.platform.web.ListExport;
 import org.hito.platform.web.Paths;
+import org.hito.platform.web.XlsxSheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.MessageSourceResolvable;
@@ -75,7 +76,7 @@ class ListDownloads implements HandlerInterceptor, WebMvcConfigurer {
         byte[] file =
                 new ListWorkbook(texts, LocaleContextHolder.getLocale(), calendar.zone()).write(lists, warning(page));
         attach(lists.get(0), "xlsx", request, response);
-        response.setContentType("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");
+        response.setContentType(XlsxSheet.CONTENT_TYPE);
         response.getOutputStream().write(file);
     }
 

@@ -26,6 +26,7 @@ class MarketStepRecords implements RecordDeclaration {
                     .noting("it.market")
                     .dated("it.reached_on"))
             .listedOn("/initiatives/{id}/markets")
+            .liveTable("market-steps")
             .events(RECORDED)
             .audited("stage", "stage", MarketStep::stage)
             .audited("day", "reached_on", MarketStep::reachedOn)

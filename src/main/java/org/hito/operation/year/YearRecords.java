@@ -3,7 +3,6 @@ package org.hito.operation.year;
 import static org.hito.audit.Comparison.STATUS;
 import static org.hito.audit.record.ReadRule.READERS;
 
-import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import java.util.Set;
 import org.hito.audit.AuditStream;
@@ -13,8 +12,10 @@ import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.record.EntryLinks.Link;
+import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.hito.council.item.ReaderScope;
@@ -45,6 +46,7 @@ class YearRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("operation-year", "operation_year")
+                .liveTable(ActionLiveTable.of())
                 .searchable(Searchable.of(
                                 "action",
                                 "operation_action it JOIN operation_year y ON y.id = it.year",
@@ -53,11 +55,7 @@ class YearRecords implements RecordDeclaration {
                         .inInitiative("y.initiative")
                         .noting("it.owner")
                         .dated("it.ends_on")
-                        .visibleIf(scope -> "%s AND (%s OR NOT %s)"
-                                .formatted(
-                                        scope.sees("y.initiative"),
-                                        scope.worksIn("y.initiative"),
-                                        ReaderScope.recusedFromLatest("y.initiative"))))
+                        .visibleIf(YearRecords::seesYear))
                 .parts("operation_action")
                 .readableBy(READERS)
                 .events(
@@ -85,6 +83,12 @@ class YearRecords implements RecordDeclaration {
                 .on("decided", "operation.year-decided")
                 .on("closed", "operation.year-closed")
                 .visibleToTeam();
+    }
+
+    /** The SQL condition that the user may read the year {@code y}. */
+    static String seesYear(SearchScope scope) {
+        return "%s AND (%s OR NOT %s)"
+                .formatted(scope.sees("y.initiative"), scope.worksIn("y.initiative"), ReaderScope.recusedFromLatest("y.initiative"));
     }
 
     private static List<Link> links(HistoryEntry entry) {

@@ -5,7 +5,6 @@ import static org.hito.audit.Comparison.STATUS;
 import static org.hito.audit.Comparison.UNTOLD;
 import static org.hito.audit.record.ReadRule.READERS;
 
-import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +14,9 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasedWords;
+import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.PageContent;
+import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
@@ -77,6 +78,13 @@ class EnrolmentRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("enrolment", "enrolment")
+                .liveTable(LiveTable.of("enrolments", "enrolment it", "/enrolments/{it.id}")
+                .initiative("it.initiative")
+                .organisation("it.organisation")
+                .code("chainLink", "it.chain_link", "ChainLink")
+                .code("status", "it.status", "status")
+                .time("requestedAt", "it.requested_at")
+                .time("decidedAt", "it.decided_at"))
                 .readableBy(READERS)
                 .notSearchable("It has no name; the search finds the firm, whose page lists its enrolments")
                 .events(

@@ -47,6 +47,7 @@ class OrganisationRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("organisation", "organisation")
+                .liveTable(OrganisationLiveTable.of(organisations))
                         .searchable(Searchable.of(
                                         "organisation",
                                         "(SELECT * FROM organisation WHERE merged_into IS NULL) it",

@@ -6,8 +6,17 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a handler that counts against the hourly allowance of exports, which all such handlers share per person. */
+/** Marks a handler that counts against an hourly allowance, which all its handlers share per person. */
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
-public @interface ExpensiveExport {}
+public @interface ExpensiveExport {
+
+    Allowance value() default Allowance.EXPORTS;
+
+    enum Allowance {
+        EXPORTS,
+        /** Larger, because one refresh of a report may download every live table several times. */
+        LIVE_TABLES
+    }
+}

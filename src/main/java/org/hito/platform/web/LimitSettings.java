@@ -9,6 +9,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param publicPerMinute requests per minute without sign-in from one network address; 0 for no limit
  * @param uploadsPerHour requests with files per hour from one person; 0 for no limit
  * @param exportsPerHour expensive exports per hour by one person; 0 for no limit
+ * @param tablesPerHour downloads of live tables per hour by one person; 0 for no limit
  * @param identicalRefusals identical rejections logged per person in ten minutes before they are summarised; 0 for no limit
  * @param refusalsPerPerson rejections of any kind logged per person in ten minutes before they are summarised; 0 for no limit
  */
@@ -17,6 +18,7 @@ public record LimitSettings(
         @DefaultValue("600") int publicPerMinute,
         @DefaultValue("600") int uploadsPerHour,
         @DefaultValue("240") int exportsPerHour,
+        @DefaultValue("1200") int tablesPerHour,
         @DefaultValue("10") int identicalRefusals,
         @DefaultValue("300") int refusalsPerPerson) {
 
@@ -24,6 +26,7 @@ public record LimitSettings(
         if (publicPerMinute < 0
                 || uploadsPerHour < 0
                 || exportsPerHour < 0
+                || tablesPerHour < 0
                 || identicalRefusals < 0
                 || refusalsPerPerson < 0) {
             throw new IllegalArgumentException(

@@ -30,6 +30,7 @@ class RateLimits implements HandlerInterceptor, WebMvcConfigurer {
     private final RateLimit publicPages;
     private final RateLimit uploads;
     private final RateLimit exports;
+    private final RateLimit tables;
 
     RateLimits(LimitSettings settings, CurrentActor currentActor) {
         this.currentActor = currentActor;
@@ -39,6 +40,8 @@ class RateLimits implements HandlerInterceptor, WebMvcConfigurer {
                 settings.uploadsPerHour(), Duration.ofHours(1), "problem.too-many-uploads", SYSTEM_NANOTIME);
         exports = new RateLimit(
                 settings.exportsPerHour(), Duration.ofHours(1), "problem.too-many-exports", SYSTEM_NANOTIME);
+        tables = new RateLimit(
+                settings.tablesPerHour(), Duration.ofHours(1), "problem.too-many-tables", SYSTEM_NANOTIME);
     }
 
     @Override
@@ -52,9 +55,12 @@ class RateLimits implements HandlerInterceptor, WebMvcConfigurer {
             return true;
         }
         UUID person = currentActor.get().person();
+        ExpensiveExport export = method.getMethodAnnotation(ExpensiveExport.class);
         if (person == null) {
             publicPages.consume(network(request.getRemoteAddr()));
-        } else if (method.hasMethodAnnotation(ExpensiveExport.class) || ListExport.isRequested(request)) {
+        } else if (export != null && export.value() == ExpensiveExport.Allowance.LIVE_TABLES) {
+            tables.consume(person.toString());
+        } else if (export != null || ListExport.isRequested(request)) {
             exports.consume(person.toString());
         } else if (hasFile(request)) {
             uploads.consume(person.toString());

@@ -127,6 +127,7 @@ class ProjectRecords implements RecordDeclaration {
                         .processes(READERS, "project-gate")
                         .retainedAs(DECISIONS),
                 RecordType.of("spending", "project_spending")
+                .liveTable(ProjectLiveTables.expenses(access))
                         .searchable(Searchable.of(
                                         "expense",
                                         "project_spending it JOIN project p ON p.id = it.project",
@@ -153,6 +154,9 @@ class ProjectRecords implements RecordDeclaration {
                                 FROM project p JOIN project_spending s ON s.project = p.id WHERE p.initiative = :id
                                 """)),
                 RecordType.of("project", "project")
+                .liveTable(ProjectLiveTables.projects(access))
+                .liveTable(ProjectLiveTables.contributions(access))
+                .liveTable(ProjectLiveTables.receipts(access))
                         .readableBy(READERS)
                         .searchable(Searchable.of("project", "project it", "it.name", "/projects/{it.id}")
                                 .matching("it.name || ' ' || it.reference")

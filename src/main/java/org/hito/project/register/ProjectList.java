@@ -34,7 +34,7 @@ public class ProjectList {
             (CASE WHEN p.status = 'CLOSED' THEN 'CLOSED' WHEN p.gate = 'G0' THEN 'IDEA'
               WHEN p.gate = 'G1' THEN 'SCREENING' WHEN p.gate = 'G2' THEN 'FORMULATION' ELSE 'EXECUTION' END)""";
 
-    private static final String SELECT =
+    public static final String SELECT =
             """
             SELECT p.*, i.name AS initiative_name, %s AS stage,
               (SELECT coalesce(sum(amount), 0) FROM project_part b WHERE b.project = p.id) AS total,

@@ -45,6 +45,12 @@ class IndicatorTable {
                 .query(IndicatorTable::read);
     }
 
+    List<Indicator> withIds(Collection<UUID> ids) {
+        return jdbc.sql(SELECT + " WHERE i.id = ANY (?) ORDER BY i.id, s.number, t.by_day, t.position")
+                .param(ids.toArray(UUID[]::new))
+                .query(IndicatorTable::read);
+    }
+
     List<Indicator> operating() {
         return jdbc.sql(SELECT
                         + " JOIN initiative_view n ON n.id = i.initiative AND n.status = 'OPERATING'"

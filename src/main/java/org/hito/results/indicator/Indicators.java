@@ -56,6 +56,11 @@ public class Indicators {
         return table.of(initiatives);
     }
 
+    /** The caller checks who may read them. */
+    public List<Indicator> withIds(Collection<UUID> ids) {
+        return table.withIds(ids);
+    }
+
     /** All that are to be measured now, for what happens by itself. */
     public List<Indicator> operating() {
         return table.operating();

@@ -60,6 +60,7 @@ class ResultRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("indicator", "results_indicator")
+                .liveTable(MeasurementLiveTable.of())
                 .searchable(Searchable.of("indicator", "results_indicator it", "it.name", "/indicators/{it.id}")
                         .noting("it.unit"))
                 .parts("results_measurement", "results_firm_value")

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.LastDays;
 import org.hito.platform.CommunityCalendar;
@@ -71,21 +72,28 @@ public class ReadIndicators {
      * checks who may read them.
      */
     public Map<UUID, List<ReadIndicator>> latest(Collection<UUID> initiatives) {
-        return ReadOnce.read(new Latest(Set.copyOf(initiatives)), () -> readLatest(indicators.ofAll(initiatives)));
+        return ReadOnce.read(new Latest(Set.copyOf(initiatives)), () -> readLatest(indicators.ofAll(initiatives), Map.of())
+                .collect(groupingBy(it -> it.indicator().initiative())));
+    }
+
+    /** The readings of these indicators, each with only its latest measurement. The caller checks who may read them. */
+    Map<UUID, ReadIndicator> latestById(Collection<UUID> ids) {
+        List<Indicator> all = indicators.withIds(ids);
+        Map<UUID, LocalDate> ended = lastDays.ofClosed(all.stream().map(Indicator::initiative).collect(Collectors.toSet()));
+        return readLatest(all, ended).collect(Collectors.toMap(it -> it.indicator().id(), it -> it));
     }
 
     private record Latest(Set<UUID> initiatives) {}
 
-    private Map<UUID, List<ReadIndicator>> readLatest(List<Indicator> all) {
+    private Stream<ReadIndicator> readLatest(List<Indicator> all, Map<UUID, LocalDate> ended) {
         if (all.isEmpty()) {
-            return Map.of();
+            return Stream.empty();
         }
         Map<UUID, Measurement> latest =
                 measurements.latest(all.stream().map(Indicator::id).toList());
         Decisions.Table table = decisions.latest(DECISION);
         return all.stream()
-                .map(it -> read(it, Stream.ofNullable(latest.get(it.id())).toList(), table, null))
-                .collect(groupingBy(it -> it.indicator().initiative()));
+                .map(it -> read(it, Stream.ofNullable(latest.get(it.id())).toList(), table, ended.get(it.initiative())));
     }
 
     public ReadIndicator read(Indicator indicator) {

@@ -3,13 +3,14 @@ package org.hito.workflow.task;
 import static org.hito.audit.record.ReadRule.FORM;
 import static org.hito.audit.record.ReadRule.READERS;
 
-import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import org.hito.audit.AuditStream;
 import org.hito.audit.TrailEntry;
 import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.identity.People;
 import org.springframework.stereotype.Component;
 
 /** Declares tasks. */
@@ -28,10 +29,25 @@ class TaskRecords implements RecordDeclaration {
               WHERE t.id = :task
             """;
 
+    private final TaskTable table;
+    private final TaskNames names;
+    private final TaskThings things;
+    private final Audience audience;
+    private final People people;
+
+    TaskRecords(TaskTable table, TaskNames names, TaskThings things, Audience audience, People people) {
+        this.table = table;
+        this.names = names;
+        this.things = things;
+        this.audience = audience;
+        this.people = people;
+    }
+
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("task", "inbox_task")
+                .liveTable(TaskLiveTable.of(table, names, things, audience, people))
                         .readableBy(READERS)
                         .events("task.claimed", "task.created", "task.given-back", REASSIGNED, FELL_BACK, REMINDED)
                 .with(taskEvents())

@@ -22,6 +22,7 @@ class TeamworkRecords implements RecordDeclaration {
             .page("/todos/{id}")
             .listedOn("/initiatives/{id}/todos")
             .titledBy("title")
+            .liveTable("todos")
             .searchable(Searchable.of("todo", "inbox_todo it", "it.title", "/todos/{it.id}")
                     .matching("it.title || ' ' || it.details")
                     .dated("it.due"))

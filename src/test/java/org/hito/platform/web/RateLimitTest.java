@@ -48,7 +48,7 @@ class RateLimitTest {
     @Test
     void zeroMeansNoLimitAndANegativeLimitIsRejected() {
         assertThatCode(() -> perMinute(0).consume("a")).doesNotThrowAnyException();
-        assertThatThrownBy(() -> new LimitSettings(1, -1, 1, 1, 1)).hasMessageContaining("hito.limits");
+        assertThatThrownBy(() -> new LimitSettings(1, -1, 1, 1, 1, 1)).hasMessageContaining("hito.limits");
     }
 
     @ParameterizedTest

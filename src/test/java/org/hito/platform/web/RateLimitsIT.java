@@ -30,6 +30,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
             "hito.limits.public-per-minute=1",
             "hito.limits.uploads-per-hour=2",
             "hito.limits.exports-per-hour=2",
+            "hito.limits.tables-per-hour=3",
             "hito.limits.identical-refusals=3",
             "spring.servlet.multipart.max-file-size=1MB",
             "spring.servlet.multipart.max-request-size=3MB",
@@ -107,6 +108,17 @@ class RateLimitsIT {
         assertLimited(send(by("exporter", "/projects?export=xlsx")), 1800, "limit of 2 exports per hour");
         assertLimited(send(by("exporter", "/actors.xlsx")), 1800, "limit of 2 exports per hour");
         assertThat(send(by("exporter", "/api/actors")).statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void liveTablesHaveTheirOwnAllowance() throws Exception {
+        people.add("analyst", Role.AUDITOR);
+        for (String path : List.of("/api/tables/projects.csv", "/api/tables/tasks.xlsx", "/tables/projects.csv")) {
+            assertThat(send(by("analyst", path)).statusCode()).isEqualTo(200);
+        }
+
+        assertLimited(send(by("analyst", "/api/tables/actions.csv")), 1200, "limit of 3 table downloads per hour");
+        assertThat(send(by("analyst", "/api/actors.csv")).statusCode()).isEqualTo(200);
     }
 
     @Test

@@ -1,0 +1,39 @@
+package org.hito.council.decision;
+
+import org.hito.audit.record.LiveTable;
+import org.hito.council.item.ReaderScope;
+
+/** The register of decisions as a live table. It has the counts of closed votes, and no ballots or documents. */
+final class DecisionLiveTable {
+
+    private DecisionLiveTable() {}
+
+    static LiveTable of(ReaderScope readers) {
+        return LiveTable.of("decisions", "(" + DecisionRows.DECISIONS + ") it JOIN council_item i ON i.id = it.item", "/rounds/{it.id}")
+                .visibleIf(scope -> {
+                    scope.bind(readers::bind);
+                    return ReaderScope.over("it.id", "");
+                })
+                .initiative("i.initiative")
+                .reference("body", "it.body", "it.body_name")
+                .text("title", "it.title")
+                .code("kind", "it.kind", "ItemKind")
+                .code("phase", "it.phase", "Phase")
+                .code("outcome", "it.outcome", "Outcome")
+                .integer("submission", "it.submission")
+                .time("decidedAt", "it.decided_at")
+                .flag("inSession", "it.in_session")
+                .flag("choice", "it.choosing")
+                .integer("seats", "it.seats")
+                .integer("recused", "it.recused")
+                .integer("votesApprove", "it.votes ->> 'APPROVE'")
+                .integer("votesApproveWithConditions", "it.votes ->> 'APPROVE_WITH_CONDITIONS'")
+                .integer("votesReturn", "it.votes ->> 'RETURN'")
+                .integer("votesReject", "it.votes ->> 'REJECT'")
+                .integer("votesAbstain", "it.votes ->> 'ABSTAIN'")
+                .integer("conditions", "it.conditions")
+                .integer("pendingConditions", "it.pending")
+                .date("reviewDue", "it.review_due")
+                .flag("superseded", "it.superseded_by_outcome IS NOT NULL");
+    }
+}

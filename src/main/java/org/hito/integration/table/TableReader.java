@@ -1,0 +1,150 @@
+package org.hito.integration.table;
+
+import java.net.URL;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.LocalDate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.record.KnownDifferences;
+import org.hito.audit.record.LiveColumn;
+import org.hito.audit.record.LiveColumn.Type;
+import org.hito.audit.record.LiveTable;
+import org.hito.audit.record.LiveTables;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.UserScope;
+import org.hito.platform.BadInput;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Cursor;
+import org.hito.platform.PageOf;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.web.PublicUrl;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Reads the rows of a live table that the current user may see, in the order of their key. */
+@Component
+public class TableReader {
+
+    /** Every table ends with these two columns. */
+    static final String URL = "url";
+
+    static final String WARNING = "integrityWarning";
+
+    private static final int BATCH_SIZE = 1_000;
+
+    private final JdbcClient jdbc;
+    private final InitiativeAccess access;
+    private final People people;
+    private final CommunityCalendar calendar;
+    private final KnownDifferences differences;
+    private final PublicUrl publicUrl;
+    private final MessageSource texts;
+
+    TableReader(JdbcClient jdbc, InitiativeAccess access, People people, CommunityCalendar calendar, KnownDifferences differences, PublicUrl publicUrl, MessageSource texts) {
+        this.jdbc = jdbc;
+        this.access = access;
+        this.people = people;
+        this.calendar = calendar;
+        this.differences = differences;
+        this.publicUrl = publicUrl;
+        this.texts = texts;
+    }
+
+    /** A part of a file. Neither a database connection nor earlier rows are kept between two calls. */
+    public PageOf<Map<String, @Nullable Object>> batch(LiveTables.Declared declared, @Nullable UUID initiative, @Nullable String after) {
+        if (after != null) {
+            ReadOnce.clear();
+        }
+        return page(declared, initiative, after, BATCH_SIZE);
+    }
+
+    /** Each row has all columns, in their order. */
+    public PageOf<Map<String, @Nullable Object>> page(
+            LiveTables.Declared declared, @Nullable UUID initiative, @Nullable String after, int limit) {
+        LiveTable table = declared.table();
+        List<LiveColumn> columns = table.columns();
+        Cursor cursor = Cursor.parse(after, 1);
+        UserScope scope = new UserScope(jdbc, access, people.current().has(Role.AUDITOR));
+        String sql = "SELECT %s, %s FROM %s WHERE (%s) AND (%s) AND (%s) AND %s ORDER BY %s LIMIT %s"
+                .formatted(
+                        selectList(columns),
+                        table.path(),
+                        table.from(),
+                        table.condition(),
+                        scope.condition(table.visibility(), declared.rule(), table.initiativeColumn()),
+                        initiative == null ? "true" : table.initiativeFilter(),
+                        cursor == null ? "true" : table.key() + " > " + scope.parameter(key(table, cursor)),
+                        table.key(),
+                        limit + 1);
+        List<Map<String, @Nullable Object>> rows = scope.applyTo(access.bind(jdbc.sql(sql)))
+                .param("initiative", initiative)
+                .param("today", calendar.today())
+                .param("zone", calendar.zone().getId())
+                .query((row, n) -> selected(row, columns))
+                .list();
+        PageOf<Map<String, @Nullable Object>> page = PageOf.cut(rows, limit, it -> Cursor.of(RowBatch.id(it)));
+        new RowBatch(page.items(), texts).compute(columns);
+        addLinksAndWarnings(page.items());
+        return page;
+    }
+
+    private static Object key(LiveTable table, Cursor cursor) {
+        if (cursor.part(0).chars().anyMatch(Character::isISOControl)) {
+            throw new BadInput("problem.bad-cursor");
+        }
+        return table.hasTextKey() ? cursor.part(0) : cursor.id(0);
+    }
+
+    private static String selectList(List<LiveColumn> columns) {
+        return columns.stream()
+                .map(it -> Objects.requireNonNullElse(it.sql(), "NULL"))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static Map<String, @Nullable Object> selected(ResultSet row, List<LiveColumn> columns) throws SQLException {
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        int index = 1;
+        for (LiveColumn column : columns) {
+            values.put(column.name(), value(row, index++, column.type()));
+        }
+        values.put(URL, row.getString(index));
+        return values;
+    }
+
+    private static @Nullable Object value(ResultSet row, int index, Type type) throws SQLException {
+        if (row.getObject(index) == null) {
+            return null;
+        }
+        return switch (type) {
+            case TEXT -> row.getString(index);
+            case INTEGER -> row.getInt(index);
+            case DECIMAL -> row.getBigDecimal(index);
+            case BOOLEAN -> row.getBoolean(index);
+            case DATE -> row.getObject(index, LocalDate.class);
+            case DATETIME -> row.getTimestamp(index).toInstant();
+        };
+    }
+
+    /** A row gets a warning if it, or the record on whose page it is shown, is known to differ from the audit log. */
+    private void addLinksAndWarnings(List<Map<String, @Nullable Object>> rows) {
+        Set<String> changed = differences.current().stream()
+                .flatMap(it -> Stream.concat(Stream.ofNullable(it.path()), it.subject().stream().map(UUID::toString)))
+                .collect(Collectors.toSet());
+        for (Map<String, @Nullable Object> row : rows) {
+            String path = String.valueOf(row.get(URL));
+            row.put(URL, publicUrl.of(path));
+            row.put(WARNING, changed.contains(path) || changed.contains(RowBatch.id(row)) ? differences.warning() : null);
+        }
+    }
+}

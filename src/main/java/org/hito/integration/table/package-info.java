@@ -1,0 +1,5 @@
+/** Reads the live tables that record types declare, and writes them as files. */
+@NullMarked
+package org.hito.integration.table;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,126 @@
+package org.hito.integration.table.web;
+
+import static org.hito.platform.web.ExpensiveExport.Allowance.LIVE_TABLES;
+
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.security.SecurityRequirement;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.record.LiveTables;
+import org.hito.dashboard.ReadingTrail;
+import org.hito.integration.table.TableCatalogue;
+import org.hito.integration.table.TableDescription;
+import org.hito.integration.table.TableFile;
+import org.hito.integration.table.TableReader;
+import org.hito.platform.BadInput;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
+import org.hito.platform.web.ExpensiveExport;
+import org.hito.platform.web.Paths;
+import org.hito.platform.web.XlsxSheet;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Serves live tables. The files are also served outside {@code /api}, for the links on pages. */
+@RestController
+@SecurityRequirement(name = "bearer")
+@SecurityRequirement(name = "basic")
+@ApiTag(ApiSubject.TABLES)
+class TableApi {
+
+    /** @param items each has one property for each column of the table */
+    record LiveTableRows(List<Map<String, @Nullable Object>> items, @Nullable String next) {}
+
+    private final LiveTables tables;
+    private final TableCatalogue catalogue;
+    private final TableReader reader;
+    private final ReadingTrail log;
+    private final CommunityCalendar calendar;
+
+    TableApi(LiveTables tables, TableCatalogue catalogue, TableReader reader, ReadingTrail log, CommunityCalendar calendar) {
+        this.tables = tables;
+        this.catalogue = catalogue;
+        this.reader = reader;
+        this.log = log;
+        this.calendar = calendar;
+    }
+
+    @GetMapping("/api/tables")
+    @Operation(summary = "List the live tables and their columns")
+    PageOf<TableDescription> all(
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        return PageOf.of(catalogue.all(), after, PageLimit.of(limit), TableDescription::name);
+    }
+
+    @GetMapping("/api/tables/{name}.json")
+    @Operation(summary = "Read a page of the rows of a table")
+    LiveTableRows rows(
+            @PathVariable String name,
+            @RequestParam(required = false) @Nullable String initiative,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit,
+            HttpServletRequest request) {
+        UUID only = initiativeId(initiative);
+        var page = reader.page(tables.get(name), only, after, PageLimit.of(limit));
+        if (after == null || after.isEmpty()) {
+            log.exported(loggedPath(request, only), "json");
+        } else {
+            log.read(loggedPath(request, only));
+        }
+        return new LiveTableRows(page.items(), page.next());
+    }
+
+    @GetMapping({"/api/tables/{name}.csv", "/tables/{name}.csv"})
+    @ExpensiveExport(LIVE_TABLES)
+    @Operation(summary = "Download a whole table as a CSV file")
+    @ApiResponse(responseCode = "200", description = "The rows that the caller may read",
+            content = @Content(mediaType = "text/csv", schema = @Schema(type = "string", format = "binary")))
+    void csv(@PathVariable String name, @RequestParam(required = false) @Nullable String initiative, HttpServletRequest request, HttpServletResponse response) throws IOException {
+        TableFile file = attach(name, initiativeId(initiative), "csv", request, response);
+        response.setContentType("text/csv;charset=UTF-8");
+        file.writeCsv(response.getOutputStream());
+    }
+
+    @GetMapping({"/api/tables/{name}.xlsx", "/tables/{name}.xlsx"})
+    @ExpensiveExport(LIVE_TABLES)
+    @Operation(summary = "Download a whole table as an Excel workbook")
+    @ApiResponse(responseCode = "200", description = "The rows that the caller may read",
+            content = @Content(mediaType = XlsxSheet.CONTENT_TYPE, schema = @Schema(type = "string", format = "binary")))
+    void xlsx(@PathVariable String name, @RequestParam(required = false) @Nullable String initiative, HttpServletRequest request, HttpServletResponse response) throws IOException {
+        TableFile file = attach(name, initiativeId(initiative), "xlsx", request, response);
+        response.setContentType(XlsxSheet.CONTENT_TYPE);
+        file.writeXlsx(response.getOutputStream());
+    }
+
+    private TableFile attach(String name, @Nullable UUID initiative, String format, HttpServletRequest request, HttpServletResponse response) {
+        LiveTables.Declared table = tables.get(name);
+        TableFile file = new TableFile(catalogue.get(name), calendar.zone(), after -> reader.batch(table, initiative, after));
+        log.exported(loggedPath(request, initiative), format);
+        response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "." + format + "\"");
+        return file;
+    }
+
+    private static @Nullable UUID initiativeId(@Nullable String parameter) {
+        return Ids.filter(parameter).orElseThrow(() -> new BadInput("problem.live-table-initiative")).id();
+    }
+
+    private static String loggedPath(HttpServletRequest request, @Nullable UUID initiative) {
+        return Paths.asked(request) + (initiative == null ? "" : "?initiative=" + initiative);
+    }
+}

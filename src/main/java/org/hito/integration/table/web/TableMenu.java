@@ -1,0 +1,16 @@
+package org.hito.integration.table.web;
+
+import org.hito.platform.MenuEntry;
+import org.hito.platform.MenuSection;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The navigation link to the live tables. */
+@Configuration(proxyBeanMethods = false)
+class TableMenu {
+
+    @Bean
+    MenuEntry tablesMenuEntry() {
+        return MenuEntry.of(MenuSection.REPORTS, 20, "tables.title", "/tables");
+    }
+}

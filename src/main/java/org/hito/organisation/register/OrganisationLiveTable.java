@@ -1,0 +1,30 @@
+package org.hito.organisation.register;
+
+import org.hito.audit.record.LiveTable;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.TaxId;
+
+/** The register of organisations as a live table. It has no contacts. */
+final class OrganisationLiveTable {
+
+    private OrganisationLiveTable() {}
+
+    static LiveTable of(Organisations organisations) {
+        return LiveTable.of("organisations", "organisation it", "/actors/{it.id}")
+                .where("it.merged_into IS NULL")
+                .visibleIf(scope -> String.valueOf(organisations.mayRead()))
+                .filteredBy(
+                        """
+                        EXISTS (SELECT 1 FROM actor a JOIN initiative_view i ON i.id = a.initiative
+                                WHERE a.organisation = it.id AND i.id = :initiative AND %s)
+                        """.formatted(InitiativeAccess.SEEN))
+                .text("name", "it.name")
+                .text("taxId", "it.tax_id", digits -> new TaxId(digits).toString())
+                .code("kind", "it.kind", "ActorKind")
+                .code("size", "it.size", "FirmSize")
+                .text("chainLinks", "nullif(array_to_string(it.chain_links, '; '), '')")
+                .flag("anchor", "it.anchor")
+                .flag("constituted", "it.constituted")
+                .text("municipality", "it.municipality");
+    }
+}

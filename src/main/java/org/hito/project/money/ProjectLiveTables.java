@@ -1,0 +1,117 @@
+package org.hito.project.money;
+
+import org.hito.audit.record.LiveTable;
+import org.hito.audit.record.SearchScope;
+import org.hito.project.register.ProjectAccess;
+import org.hito.project.register.ProjectList;
+
+/** The live tables of projects and money. Contributions are declared here, because their read rule depends on their project. */
+final class ProjectLiveTables {
+
+    private static final String BUDGET_CURRENCY = "'" + ProjectFunding.CURRENCY + "'";
+
+    private ProjectLiveTables() {}
+
+    static LiveTable projects(ProjectAccess access) {
+        return LiveTable.of("projects", "(" + ProjectList.SELECT + ") it", "/projects/{it.id}")
+                .visibleIf(scope -> access.searchCondition(scope, "it.id"))
+                .initiative("it.initiative")
+                .text("reference", "it.reference")
+                .text("name", "it.name")
+                .code("kind", "it.kind", "ProjectKind")
+                .code("stage", "it.stage", "ProjectStage")
+                .code("gate", "it.gate", "Gate")
+                .code("status", "it.status", "ProjectStatus")
+                .decimal("budget", "it.total")
+                .decimal("released", "it.released")
+                .decimal("spent", "it.spent")
+                .text("currency", BUDGET_CURRENCY)
+                .reference("workingGroup", "it.working_group", "(SELECT theme FROM project_group WHERE id = it.working_group)")
+                .person("proposedBy", "it.proposer")
+                .time("proposedAt", "it.proposed_at")
+                .date("heldUntil", "it.held_until")
+                .time("endedAt", "it.ended_at");
+    }
+
+    static LiveTable contributions(ProjectAccess access) {
+        return LiveTable.of("contributions", "contribution_now it LEFT JOIN project pr ON pr.id = it.project", "/contributions/{it.id}")
+                .where("it.withdrawn_at IS NULL")
+                .visibleIf(scope -> seesContribution(scope, access, "it"))
+                .initiative("it.initiative")
+                .reference("project", "it.project", "pr.name")
+                .reference("organisation", "it.organisation", "it.contributor")
+                .text("purpose", "it.purpose")
+                .code("source", "it.source", "ContributionSource")
+                .code("status", "it.status", "ContributionStatus")
+                .flag("cash", "it.in_kind IS NULL")
+                .code("inKind", "it.in_kind", "InKind")
+                .decimal("amount", "it.amount")
+                .decimal("received", "it.received")
+                .decimal("spent", "it.spent")
+                .text("currency", "it.currency")
+                .flag("signed", "it.signed")
+                .date("due", "it.due")
+                .flag("late", "(it.status IN ('PROMISED', 'SIGNED') AND it.due < :today) IS TRUE")
+                .date("validFrom", "it.valid_from")
+                .date("validUntil", "it.until")
+                .time("pledgedAt", "it.promised_at");
+    }
+
+    static LiveTable receipts(ProjectAccess access) {
+        return LiveTable.of("receipts",
+                        """
+                        contribution_movement_view it JOIN contribution_view c ON c.id = it.contribution
+                          LEFT JOIN project pr ON pr.id = c.project
+                        """,
+                        "/contributions/{c.id}")
+                .where("it.kind = 'RECEIVED' AND NOT it.undone")
+                .visibleIf(scope -> seesContribution(scope, access, "c"))
+                .initiative("c.initiative")
+                .reference("project", "c.project", "pr.name")
+                .reference("contribution", "c.id", "c.purpose")
+                .organisation("c.organisation")
+                .date("date", "it.day")
+                .text("concept", "it.concept")
+                .decimal("amount", "it.amount")
+                .text("currency", "c.currency")
+                .flag("cash", "c.in_kind IS NULL");
+    }
+
+    /**
+     * A project's expense that a contribution pays is stored twice with one id, and only the project's row is listed. The union has no
+     * conditions of its own, so that PostgreSQL reads both parts by their primary keys.
+     */
+    static LiveTable expenses(ProjectAccess access) {
+        return LiveTable.of("expenses",
+                        """
+                        (SELECT id, project, contribution, spent_on AS day, concept, payee, purpose, CAST(amount AS numeric), true AS counts
+                           FROM project_spending
+                         UNION ALL
+                         SELECT id, CAST(NULL AS uuid), contribution, day, concept, payee, CAST(NULL AS text), amount, kind = 'SPENT' AND NOT undone
+                           FROM contribution_movement_view) it
+                        LEFT JOIN contribution_view c ON c.id = it.contribution
+                        LEFT JOIN project pr ON pr.id = coalesce(it.project, c.project)
+                        """,
+                        "{coalesce('/projects/' || it.project, '/contributions/' || c.id)}")
+                .where("it.counts AND (it.project IS NOT NULL OR (SELECT 1 FROM project_spending s WHERE s.id = it.id) IS NULL)")
+                .visibleIf(scope -> "CASE WHEN it.project IS NULL THEN %s ELSE %s END"
+                        .formatted(seesContribution(scope, access, "c"), access.searchCondition(scope, "it.project")))
+                .initiative("coalesce(pr.initiative, c.initiative)")
+                .reference("project", "pr.id", "pr.name")
+                .reference("contribution", "c.id", "c.purpose")
+                .organisation("c.organisation")
+                .date("date", "it.day")
+                .text("concept", "it.concept")
+                .text("payee", "it.payee")
+                .code("category", "it.purpose", "SpentFor")
+                .decimal("amount", "it.amount")
+                .text("currency", "coalesce(c.currency, " + BUDGET_CURRENCY + ")")
+                .flag("cash", "c.in_kind IS NULL")
+                .flag("inProjectBudget", "it.project IS NOT NULL");
+    }
+
+    private static String seesContribution(SearchScope scope, ProjectAccess access, String alias) {
+        return "%s AND (%s.project IS NULL OR %s)"
+                .formatted(scope.sees(alias + ".initiative"), alias, access.searchCondition(scope, alias + ".project"));
+    }
+}
