@@ -11,22 +11,26 @@ import org.hito.testing.WebhookReceiver;
 import org.hito.testing.WebhookReceiver.Request;
 import tools.jackson.databind.JsonNode;
 
-/** A receiver is down while Hito is killed, and Hito is killed again after it has returned. It ends up with every event of the feed. */
+/** A receiver is down while Hito is killed, and Hito is killed again after it has returned. It ends up with every event. */
 class KilledAmongWebhooks {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
+    /** Leaves out organisations, of which the test imports thousands. */
+    private static final List<String> TYPES =
+            List.of("hito.initiative.*", "hito.task.*", "hito.project.*", "hito.gate.*", "hito.vote.*", "hito.milestone.*");
+
     private final ApiClient client;
     private final WebhookReceiver receiver;
     private final String secret;
-    private String cursor = "";
+    private String cursor = "latest";
     private int lostRequests;
 
     KilledAmongWebhooks(ApiClient client, WebhookReceiver receiver) {
         this.client = client;
         this.receiver = receiver;
         receiver.goDown();
-        secret = client.post("admin", "/api/webhooks", Map.of("url", receiver.url())).must(201).body().path("secret").asString();
+        secret = client.post("admin", "/api/webhooks", Map.of("url", receiver.url(), "types", TYPES)).must(201).body().path("secret").asString();
         // Skips the events of the demonstration.
         pollFeed();
     }
@@ -54,7 +58,7 @@ class KilledAmongWebhooks {
         List<JsonNode> events = new ArrayList<>();
         JsonNode page;
         do {
-            page = client.get("auditor", "/api/events?limit=200&after=" + cursor).must(200).body();
+            page = client.get("auditor", "/api/events?limit=200&types=" + String.join(",", TYPES) + "&after=" + cursor).must(200).body();
             page.path("items").forEach(events::add);
             cursor = page.path("next").asString();
         } while (!page.path("items").isEmpty());
