@@ -109,6 +109,7 @@ class WebhooksTest {
         dispatchAfter(Duration.ofHours(1));
         assertThat(receiver.requests()).as("three first attempts and one probe").hasSize(4);
         assertThat(page(get("/"), 200)).contains("Eventos sin entregar: 3");
+        assertThat(page(get("/incidents"), 200)).contains("Eventos sin entregar: 3");
         SimpleMeterRegistry metrics = new SimpleMeterRegistry();
         alerts.bindTo(metrics);
         assertThat(metrics.get("hito.webhooks.failing").gauge().value()).isEqualTo(1);
