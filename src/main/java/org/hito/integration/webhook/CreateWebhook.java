@@ -94,21 +94,21 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
         check.validate();
 
         WebhookSecret secret = WebhookSecret.generate(UUID.randomUUID());
-        Webhook webhook = new Webhook(
-                secret.id(),
-                name == null ? URI.create(url).getHost() : name,
-                url,
-                secret.secret(),
-                types,
-                format,
-                false,
-                clock.instant(),
-                feed.head(),
-                null);
         transaction.executeWithoutResult(status -> {
             if (table.all().size() >= MAX_WEBHOOKS) {
                 throw new StateMoved("problem.too-many-webhooks", MAX_WEBHOOKS);
             }
+            Webhook webhook = new Webhook(
+                    secret.id(),
+                    name == null ? URI.create(url).getHost() : name,
+                    url,
+                    secret.secret(),
+                    types,
+                    format,
+                    false,
+                    clock.instant(),
+                    feed.head(),
+                    null);
             table.add(webhook);
             trail.record(webhook.auditEntry(WebhookRecords.CREATED).with("eventTypes", types).with("format", format.name()));
         });
