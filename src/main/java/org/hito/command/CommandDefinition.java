@@ -112,6 +112,18 @@ public record CommandDefinition<S, R>(
         return route.operation().isEmpty() ? StringUtils.uncapitalize(type.getSimpleName()) : route.operation();
     }
 
+    /** The GET route that sends the ETag of a {@link Versioned} command. */
+    String tagSource() {
+        ETagSource source = type.getAnnotation(ETagSource.class);
+        return source == null ? api.path() : source.value();
+    }
+
+    @SuppressWarnings("unchecked")
+    @Nullable
+    Object state(S subject) {
+        return ((Versioned<S>) command).state(subject);
+    }
+
     /** The page to return to, without a notice. */
     public Redirect back(S subject, Target target) {
         return new Redirect(route.back().isEmpty() ? subjects.page(subject) : target.expand(route.back()), Map.of());
@@ -124,7 +136,7 @@ public record CommandDefinition<S, R>(
     }
 
     /** The API response after success. Nothing changes any more, so repeated reads are cached as on a page. */
-    public ResponseEntity<Object> response(R result, Target target) {
+    ResponseEntity<Object> response(R result, Target target) {
         ResponseEntity.BodyBuilder response = ResponseEntity.status(route.status());
         String location = command.location(result);
         if (location != null) {

@@ -5,11 +5,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.hito.platform.Permission;
+import org.hito.platform.ReadOnce;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.function.SingletonSupplier;
@@ -23,13 +26,16 @@ public class Commands {
 
     private final InputChecks checks;
     private final TransactionTemplate transaction;
+    private final EditLock lock;
+    private final EntityTags tags;
+    private final FormVersions versions;
 
     Commands(
             ObjectProvider<Command<?, ?>> commands,
             ObjectProvider<SubjectLoader<?>> loaders,
             ObjectProvider<ApiView<?, ?>> views,
             InputChecks checks,
-            TransactionTemplate transaction) {
+            TransactionTemplate transaction, EditLock lock, EntityTags tags, FormVersions versions) {
         this.definitions = SingletonSupplier.of(() -> {
             List<SubjectLoader<?>> allLoaders = loaders.stream().toList();
             List<ApiView<?, ?>> allViews = views.stream().toList();
@@ -41,6 +47,9 @@ public class Commands {
         });
         this.checks = checks;
         this.transaction = transaction;
+        this.lock = lock;
+        this.tags = tags;
+        this.versions = versions;
     }
 
     public Collection<CommandDefinition<?, ?>> all() {
@@ -89,16 +98,44 @@ public class Commands {
         return execute(definition, target, subject -> effect(definition, subject, input));
     }
 
-    /** Locks the subject, checks the permission and applies the effect, in one transaction. Every command runs here. */
+    /** Locks the subject, checks the permission and the version, and applies the effect, in one transaction. Every command runs here. */
     public <S, T> T execute(CommandDefinition<S, ?> definition, Target target, Function<S, T> effect) {
+        boolean conditional = definition.command() instanceof Versioned && tags.isConditional();
+        Optional<FormVersion> opened = definition.command() instanceof Edit ? FormVersion.sent() : Optional.empty();
+        // A command with its own transaction repeats the check there, through EntityTags.replace.
+        boolean guarded = definition.route().transactional() && (conditional || opened.isPresent());
         Supplier<T> steps = () -> {
+            if (guarded) {
+                lock.acquire(target);
+            }
             S subject = definition.subjects().lock(target);
             definition.command().permission(subject).require();
-            return effect.apply(subject);
+            if (conditional) {
+                tags.requireMatch(definition.state(subject));
+            }
+            opened.ifPresent(it -> versions.requireCurrent(definition, subject, it));
+            T outcome = effect.apply(subject);
+            if (guarded && conditional) {
+                tags.sendOnCommit(definition.state(definition.subjects().find(target)));
+            }
+            return outcome;
         };
         return definition.route().transactional()
                 ? Objects.requireNonNull(transaction.execute(status -> steps.get()))
                 : steps.get();
+    }
+
+    /** The API response after success. The ETag of an unconditional write shares its reads with the body. */
+    @SuppressWarnings("unchecked")
+    public <S, R> ResponseEntity<Object> response(CommandDefinition<S, R> definition, R result, Target target) {
+        if (definition.command() instanceof Versioned && !tags.isSent()) {
+            ReadOnce.during(() -> Optional.ofNullable(definition.state(
+                            definition.subjectType().isInstance(result)
+                                    ? (S) result
+                                    : definition.subjects().find(target))))
+                    .ifPresent(tags::send);
+        }
+        return definition.response(result, target);
     }
 
     /** The effect of a button command or an input command. */

@@ -22,7 +22,7 @@ record InputCommandHandler<S, R>(
         Target target = definition.api().target(request);
         Object input = inputs.fromBody(definition, request);
         R result = commands.execute(definition, target, subject -> commands.effect(definition, subject, input));
-        return definition.response(result, target);
+        return commands.response(definition, result, target);
     }
 
     String page(HttpServletRequest request, RedirectAttributes flash) {

@@ -75,4 +75,9 @@ public record FormValue(
         return new FormValue(
                 field.path(), field.label(), Kind.SECTION, "", List.of(), List.of(), List.of(), List.of(), inside);
     }
+
+    /** A line of text that does not come from a form's answers. */
+    public static FormValue of(String path, String label, String text) {
+        return new FormValue(path, label, Kind.PROSE, text, List.of(), List.of(), List.of(), List.of(), List.of());
+    }
 }

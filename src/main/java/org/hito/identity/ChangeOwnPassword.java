@@ -2,11 +2,14 @@ package org.hito.identity;
 
 import java.util.Objects;
 import org.hito.command.CommandRoute;
+import org.hito.command.ETagSource;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.command.Versioned;
+import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -22,9 +25,10 @@ import org.springframework.http.HttpStatus;
         customPage = true,
         transactional = false)
 @OpenToFirms
+@ETagSource("/api/me")
 public class ChangeOwnPassword
         implements InputCommand<ChangeOwnPassword.Session, ChangeOwnPassword.Change, None>,
-                SubjectLoader<ChangeOwnPassword.Session> {
+                SubjectLoader<ChangeOwnPassword.Session>, Versioned<ChangeOwnPassword.Session> {
 
     private static final String SESSION = "session";
 
@@ -34,9 +38,13 @@ public class ChangeOwnPassword
     public record Change(@Nullable String current, @Nullable String password) {}
 
     private final PasswordChange passwords;
+    private final AccountVersions versions;
+    private final CurrentActor currentActor;
 
-    ChangeOwnPassword(PasswordChange passwords) {
+    ChangeOwnPassword(PasswordChange passwords, AccountVersions versions, CurrentActor currentActor) {
         this.passwords = passwords;
+        this.versions = versions;
+        this.currentActor = currentActor;
     }
 
     /** The target of a change in a browser, whose session stays open. */
@@ -58,6 +66,11 @@ public class ChangeOwnPassword
     @Override
     public Permission permission(Session session) {
         return Permission.granted();
+    }
+
+    @Override
+    public Object state(Session session) {
+        return versions.state(currentActor.person());
     }
 
     @Override

@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.Trail;
+import org.hito.command.EntityTags;
+import org.hito.command.Target;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
@@ -34,6 +36,8 @@ public class PasswordChange {
     private final IdentitySettings settings;
     private final Clock clock;
     private final TransactionTemplate transaction;
+    private final AccountVersions versions;
+    private final EntityTags tags;
 
     PasswordChange(
             PersonRepository people,
@@ -47,7 +51,7 @@ public class PasswordChange {
             CurrentActor currentActor,
             IdentitySettings settings,
             Clock clock,
-            TransactionTemplate transaction) {
+            TransactionTemplate transaction, AccountVersions versions, EntityTags tags) {
         this.people = people;
         this.jdbc = jdbc;
         this.passwords = passwords;
@@ -60,6 +64,8 @@ public class PasswordChange {
         this.settings = settings;
         this.clock = clock;
         this.transaction = transaction;
+        this.versions = versions;
+        this.tags = tags;
     }
 
     /** A link for setting a password: whoever has its token may do so once. */
@@ -153,7 +159,10 @@ public class PasswordChange {
         transaction.executeWithoutResult(status -> {
             also.run();
             person.passwordHash = hash;
-            people.save(person);
+            tags.replace(
+                    Target.of(person.id),
+                    () -> versions.state(person.id),
+                    () -> AccountVersions.state(person.id, people.save(person).version));
             sessions.endOthers(person.username, keptSession);
             tokens.revokeAll(person.id);
             dropLinks(person.id);

@@ -2,9 +2,11 @@ package org.hito.identity;
 
 import java.util.Objects;
 import org.hito.command.CommandRoute;
+import org.hito.command.ETagSource;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
+import org.hito.command.Versioned;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -19,21 +21,29 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         customPage = true,
         transactional = false)
-public class SetPersonPassword implements InputCommand<PersonId, SetPersonPassword.NewPassword, None> {
+@ETagSource("/api/people/{id}")
+public class SetPersonPassword implements InputCommand<PersonId, SetPersonPassword.NewPassword, None>, Versioned<PersonId> {
 
     public record NewPassword(@Nullable String password) {}
 
     private final PasswordChange passwords;
     private final People people;
+    private final AccountVersions versions;
 
-    SetPersonPassword(PasswordChange passwords, People people) {
+    SetPersonPassword(PasswordChange passwords, People people, AccountVersions versions) {
         this.passwords = passwords;
         this.people = people;
+        this.versions = versions;
     }
 
     @Override
     public Permission permission(PersonId person) {
         return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public Object state(PersonId person) {
+        return versions.state(person.value());
     }
 
     @Override

@@ -12,6 +12,7 @@ import org.hito.identity.Addressee;
 import org.hito.identity.People;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.ReadOnce;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -42,8 +43,14 @@ public class Choices {
 
     public record KindChoice(String kind, Frequency frequency) {}
 
+    private record ChoicesOf(UUID person) {}
+
     public NotificationChoices mine() {
         UUID person = currentActor.person();
+        return ReadOnce.read(new ChoicesOf(person), () -> load(person));
+    }
+
+    private NotificationChoices load(UUID person) {
         Choice choice = of(List.of(person)).getOrDefault(person, Choice.NONE);
         Addressee addressee = people.addressees(List.of(person)).get(person);
         return new NotificationChoices(

@@ -1,15 +1,20 @@
 package org.hito.notification;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
+import org.hito.command.EditField;
+import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.Target;
+import org.hito.command.Versioned;
 import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +29,7 @@ import org.jspecify.annotations.Nullable;
         notice = "notification.choices.saved",
         back = "/me/notifications")
 public class ChooseNotifications
-        implements InputCommand<None, ChooseNotifications.Wanted, None>, ApiView<None, Choices.NotificationChoices> {
+        implements InputCommand<None, ChooseNotifications.Wanted, None>, ApiView<None, Choices.NotificationChoices>, Versioned<None>, InlineEdit<None> {
 
     /**
      * @param language es or en; null leaves it unchanged
@@ -43,6 +48,24 @@ public class ChooseNotifications
     @Override
     public Permission permission(None none) {
         return Permission.granted();
+    }
+
+    @Override
+    public Object state(None none) {
+        Choices.NotificationChoices mine = choices.mine();
+        return List.of(mine.language(), mine.kinds());
+    }
+
+    @Override
+    public List<EditField> fields(None none, Target posted) {
+        return fields(choices.mine());
+    }
+
+    public List<EditField> fields(Choices.NotificationChoices mine) {
+        List<EditField> fields = new ArrayList<>();
+        mine.kinds().forEach(it -> fields.add(EditField.choice(it.kind(), "NoticeKind." + it.kind(), it.frequency(), "Frequency")));
+        fields.add(EditField.choice("language", "notification.choices.language", mine.language(), "platform.language"));
+        return fields;
     }
 
     /** The page has one field for each kind, and always sends the language. */

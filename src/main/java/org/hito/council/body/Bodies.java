@@ -55,6 +55,11 @@ public class Bodies implements SeatsOfPerson {
         return ReadOnce.read(new SeatsIn(body), () -> table.seats(body, calendar.today()));
     }
 
+    /** The state behind the ETag that a body's rule and seats share. */
+    Object editableState(Body body) {
+        return List.of(body.id(), body.ruleVersion(), seats(body.id()));
+    }
+
     /** Who chairs opens sessions and signs minutes, and nobody decides alone. */
     public boolean canDecide(UUID body) {
         List<Seat> held = seats(body).stream().filter(it -> it.holder() != null).toList();

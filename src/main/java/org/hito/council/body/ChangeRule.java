@@ -3,11 +3,17 @@ package org.hito.council.body;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.EditField;
+import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Target;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
@@ -25,7 +31,7 @@ import org.springframework.http.HttpStatus;
         operation = "rule_addRule",
         status = HttpStatus.CREATED,
         customPage = true)
-public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVersion> {
+public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVersion>, InlineEdit<Body> {
 
     private final Administration administration;
     private final BodyTable table;
@@ -58,6 +64,40 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
     @Override
     public Permission permission(Body body) {
         return administration.permission();
+    }
+
+    @Override
+    public List<EditField> fields(Body body, Target posted) {
+        return fields(body.rule());
+    }
+
+    public List<EditField> fields(CouncilRule rule) {
+        return List.of(
+                new EditField("pack", "conflict.rule-pack", rule.pack(), it -> "council.rule.pack." + it + ".name"),
+                EditField.of("quorum", "council.rule.quorum.label", rule.quorum()),
+                EditField.choice("quorumBy", "council.rule.quorum-by.label", rule.quorumBy(), "QuorumBy"),
+                EditField.of("secondCallQuorum", "council.rule.second.label", rule.secondCallQuorum()),
+                EditField.of("threshold", "council.rule.threshold.label", rule.threshold()),
+                EditField.choice("thresholdOf", "council.rule.base.label", rule.thresholdOf(), "ThresholdBase"),
+                EditField.of("minimumApprovals", "council.rule.minimum.label", rule.minimumApprovals()),
+                EditField.of("maximumRejections", "council.rule.maximum.label", rule.maximumRejections()),
+                EditField.choice("ballotsShown", "council.rule.shown.label", rule.ballotsShown(), "BallotsShown"),
+                EditField.of("workingDaysOpen", "council.rule.days.label", rule.workingDaysOpen()),
+                EditField.of("noticeDays", "council.rule.notice.label", rule.noticeDays()),
+                EditField.choice("conditionsBy", "council.rule.conditions-by.label", rule.conditionsBy(), "WaivedBy"),
+                EditField.of("shortNotice", "council.rule.short-notice.label", rule.shortNotice()),
+                EditField.of("tieBreakByChair", "council.rule.tie-break.label", rule.tieBreakByChair()),
+                EditField.of("writtenByAll", "council.rule.written-by-all.label", rule.writtenByAll()),
+                EditField.of("substitutes", "council.rule.substitutes.label", rule.substitutes()),
+                EditField.of("choicesInWriting", "council.rule.choices-in-writing.label", rule.choicesInWriting()),
+                EditField.of("secretBallot", "council.rule.secret-ballot.label", rule.secretBallot()),
+                EditField.of("waitForAllPresent", "council.rule.wait-for-all-present.label", Boolean.TRUE.equals(rule.waitForAllPresent())),
+                EditField.of("from", "council.rule.from.label", null));
+    }
+
+    @Override
+    public ChangeLog changes(Body body) {
+        return ChangeLog.of(AuditStream.body(body.id()), "council.rule-changed");
     }
 
     /** Returns the newest version. No version is added if the newest one has the same rule and begins no later. */

@@ -1,11 +1,19 @@
 package org.hito.council.body;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.ETagSource;
+import org.hito.command.EditField;
+import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Target;
+import org.hito.command.Versioned;
 import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -25,7 +33,8 @@ import org.springframework.format.annotation.DateTimeFormat;
         operation = "body_give",
         notice = "council.seat.given",
         errors = CommandRoute.Errors.ALL)
-public class GiveSeat implements InputCommand<SeatContext, GiveSeat.Holder, Body> {
+@ETagSource("/api/bodies/{id}")
+public class GiveSeat implements InputCommand<SeatContext, GiveSeat.Holder, Body>, Versioned<SeatContext>, InlineEdit<SeatContext> {
 
     private final Seating seating;
     private final AdviserFirms firms;
@@ -34,6 +43,7 @@ public class GiveSeat implements InputCommand<SeatContext, GiveSeat.Holder, Body
     private final Administration administration;
     private final ApplicationEventPublisher events;
     private final GiveChair chairs;
+    private final Bodies bodies;
 
     GiveSeat(
             Seating seating,
@@ -42,7 +52,7 @@ public class GiveSeat implements InputCommand<SeatContext, GiveSeat.Holder, Body
             BodyTrail trail,
             Administration administration,
             ApplicationEventPublisher events,
-            GiveChair chairs) {
+            GiveChair chairs, Bodies bodies) {
         this.seating = seating;
         this.firms = firms;
         this.table = table;
@@ -50,6 +60,7 @@ public class GiveSeat implements InputCommand<SeatContext, GiveSeat.Holder, Body
         this.administration = administration;
         this.events = events;
         this.chairs = chairs;
+        this.bodies = bodies;
     }
 
     /**
@@ -64,6 +75,23 @@ public class GiveSeat implements InputCommand<SeatContext, GiveSeat.Holder, Body
     @Override
     public Permission permission(SeatContext context) {
         return administration.permission();
+    }
+
+    @Override
+    public Object state(SeatContext context) {
+        return bodies.editableState(context.body());
+    }
+
+    @Override
+    public List<EditField> fields(SeatContext context, Target posted) {
+        return List.of(
+                seating.personField(context.seat().holder()),
+                EditField.of("since", "council.seat.from", null));
+    }
+
+    @Override
+    public ChangeLog changes(SeatContext context) {
+        return ChangeLog.of(AuditStream.body(context.body().id()), "council.seat-given", "council.seat-taken").about(context.seat().id());
     }
 
     @Override

@@ -1,11 +1,19 @@
 package org.hito.council.body;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.ETagSource;
+import org.hito.command.EditField;
+import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Target;
+import org.hito.command.Versioned;
 import org.hito.platform.BadInput;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -22,7 +30,8 @@ import org.springframework.format.annotation.DateTimeFormat;
         operation = "body_substitute",
         notice = "council.substitute.given",
         errors = CommandRoute.Errors.ALL)
-public class GiveSubstitute implements InputCommand<SeatContext, GiveSubstitute.Substitute, Body> {
+@ETagSource("/api/bodies/{id}")
+public class GiveSubstitute implements InputCommand<SeatContext, GiveSubstitute.Substitute, Body>, Versioned<SeatContext>, InlineEdit<SeatContext> {
 
     private final Seating seating;
     private final BodyTable table;
@@ -30,6 +39,7 @@ public class GiveSubstitute implements InputCommand<SeatContext, GiveSubstitute.
     private final EndSubstitute previous;
     private final Administration administration;
     private final ApplicationEventPublisher events;
+    private final Bodies bodies;
 
     GiveSubstitute(
             Seating seating,
@@ -37,13 +47,14 @@ public class GiveSubstitute implements InputCommand<SeatContext, GiveSubstitute.
             BodyTrail trail,
             EndSubstitute previous,
             Administration administration,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events, Bodies bodies) {
         this.seating = seating;
         this.table = table;
         this.trail = trail;
         this.previous = previous;
         this.administration = administration;
         this.events = events;
+        this.bodies = bodies;
     }
 
     /** @param until last day, open if left out */
@@ -55,6 +66,25 @@ public class GiveSubstitute implements InputCommand<SeatContext, GiveSubstitute.
     @Override
     public Permission permission(SeatContext context) {
         return administration.orHolderOf(context.seat());
+    }
+
+    @Override
+    public Object state(SeatContext context) {
+        return bodies.editableState(context.body());
+    }
+
+    @Override
+    public List<EditField> fields(SeatContext context, Target posted) {
+        Seat.Substitute current = context.seat().substitute();
+        return List.of(
+                seating.personField(current == null ? null : current.person()),
+                EditField.of("since", "council.seat.from", null),
+                EditField.of("until", "council.substitute.until", null));
+    }
+
+    @Override
+    public ChangeLog changes(SeatContext context) {
+        return ChangeLog.of(AuditStream.body(context.body().id()), "council.substitute-given", "council.substitute-taken").about(context.seat().id());
     }
 
     @Override

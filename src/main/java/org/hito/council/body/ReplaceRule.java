@@ -1,9 +1,11 @@
 package org.hito.council.body;
 
 import org.hito.command.CommandRoute;
+import org.hito.command.ETagSource;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
+import org.hito.command.Versioned;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.Permission;
 
@@ -13,17 +15,25 @@ import org.hito.platform.Permission;
         summary = "Change a body's rule from today on",
         api = "PUT /api/bodies/{id}/settings",
         operation = "body_change")
-public class ReplaceRule implements InputCommand<Body, CouncilRule, None> {
+@ETagSource("/api/bodies/{id}")
+public class ReplaceRule implements InputCommand<Body, CouncilRule, None>, Versioned<Body> {
 
     private final ChangeRule changeRule;
+    private final Bodies bodies;
 
-    ReplaceRule(ChangeRule changeRule) {
+    ReplaceRule(ChangeRule changeRule, Bodies bodies) {
         this.changeRule = changeRule;
+        this.bodies = bodies;
     }
 
     @Override
     public Permission permission(Body body) {
         return changeRule.permission(body);
+    }
+
+    @Override
+    public Object state(Body body) {
+        return bodies.editableState(body);
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.EditField;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
@@ -103,5 +104,14 @@ class Seating implements SubjectLoader<SeatContext> {
         if (alreadyHere || elsewhere) {
             throw StateMoved.slip("problem.person-has-seat");
         }
+    }
+
+    /** The form field that names an occupant of a seat. */
+    EditField personField(@Nullable UUID occupant) {
+        return new EditField(
+                "person",
+                "council.seat.person",
+                Optional.ofNullable(occupant).flatMap(people::find).map(PersonView::username).orElse(null),
+                it -> people.findByUsername(it).map(PersonView::displayName).orElse(it));
     }
 }

@@ -1,11 +1,17 @@
 package org.hito.council.minutes;
 
 import java.time.LocalTime;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.EditField;
+import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Target;
 import org.hito.council.session.AttendanceCorrections;
 import org.hito.council.session.AttendanceMode;
 import org.hito.platform.Ids;
@@ -21,7 +27,7 @@ import org.hito.platform.StateMoved;
         notice = "council.attendance.corrected",
         back = "/minutes/{id}/draft",
         customPage = true)
-public class CorrectAttendance implements InputCommand<MinutesContext, SentAttendanceCorrection, DraftId> {
+public class CorrectAttendance implements InputCommand<MinutesContext, SentAttendanceCorrection, DraftId>, InlineEdit<MinutesContext> {
 
     private static final int ID_LENGTH = 36;
 
@@ -38,6 +44,16 @@ public class CorrectAttendance implements InputCommand<MinutesContext, SentAtten
     @Override
     public Permission permission(MinutesContext context) {
         return context.editor();
+    }
+
+    @Override
+    public List<EditField> fields(MinutesContext context, Target posted) {
+        return corrections.fields(Objects.requireNonNull(context.minutes().session()), posted);
+    }
+
+    @Override
+    public ChangeLog changes(MinutesContext context) {
+        return ChangeLog.of(AuditStream.body(context.minutes().body()), "council.attendance-corrected").about(Objects.requireNonNull(context.minutes().session()));
     }
 
     @Override

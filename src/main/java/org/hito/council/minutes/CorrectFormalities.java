@@ -1,10 +1,17 @@
 package org.hito.council.minutes;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.EditField;
+import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Target;
+import org.hito.council.session.Formalities;
 import org.hito.council.session.SessionFormalities;
 import org.hito.council.session.SessionType;
 import org.hito.platform.Permission;
@@ -18,7 +25,7 @@ import org.hito.platform.StateMoved;
         optionalBody = true,
         notice = "council.draft.worded",
         back = "/minutes/{id}/draft")
-public class CorrectFormalities implements InputCommand<MinutesContext, SentFormalities, DraftId> {
+public class CorrectFormalities implements InputCommand<MinutesContext, SentFormalities, DraftId>, InlineEdit<MinutesContext> {
 
     private final SessionFormalities formalities;
     private final DraftMinutes drafts;
@@ -33,6 +40,19 @@ public class CorrectFormalities implements InputCommand<MinutesContext, SentForm
     @Override
     public Permission permission(MinutesContext context) {
         return context.editor();
+    }
+
+    @Override
+    public List<EditField> fields(MinutesContext context, Target posted) {
+        Formalities saved = formalities.of(Objects.requireNonNull(context.minutes().session()));
+        return List.of(
+                EditField.choice("type", "council.formalities.type", saved.type(), "SessionType"),
+                EditField.of("agendaApproved", "council.formalities.agenda", saved.agendaApproved()));
+    }
+
+    @Override
+    public ChangeLog changes(MinutesContext context) {
+        return ChangeLog.of(AuditStream.body(context.minutes().body()), SessionFormalities.CORRECTED).about(Objects.requireNonNull(context.minutes().session()));
     }
 
     @Override

@@ -8,7 +8,11 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
+import org.hito.command.FormVersion;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -52,7 +56,7 @@ import tools.jackson.databind.node.ObjectNode;
         may = "word",
         notice = "council.draft.worded")
 @CommandForm(title = "council.draft.word")
-public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectLoader<MinutesContext> {
+public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectLoader<MinutesContext>, Edit<MinutesContext> {
 
     private static final String BY_POINT_ID = "byPointId";
     private static final String RECOMMENDATIONS = "recommendations";
@@ -134,6 +138,16 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
     }
 
     @Override
+    public ChangeLog changes(MinutesContext context) {
+        return ChangeLog.of(AuditStream.body(context.minutes().body()), "council.minutes-worded").about(context.minutes().id(), context.pointNumber());
+    }
+
+    @Override
+    public boolean isStored(MinutesContext context) {
+        return desk.point(context).wording() != null;
+    }
+
+    @Override
     public Permission precondition(MinutesContext context) {
         return desk.editable(context);
     }
@@ -204,7 +218,8 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
         WordPointForm form = input.validate(WordPointForm.class, WordPoint::wrong);
         DraftPoint point = desk.point(context);
         DraftPoint.Wording last = point.wording();
-        if (last != null && !last.id().equals(wordingRead(context.target()))) {
+        // A form with a version has been checked field by field already.
+        if (last != null && FormVersion.sent().isEmpty() && !last.id().equals(wordingRead(context.target()))) {
             String author = accounts.find(last.by())
                     .map(PersonView::displayName)
                     .orElse(last.by().toString());

@@ -4,11 +4,20 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.EditField;
+import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
+import org.hito.command.Target;
+import org.hito.council.item.Item;
 import org.hito.council.rule.CouncilRule;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
@@ -32,7 +41,7 @@ import org.springframework.transaction.annotation.Transactional;
         may = "deadline",
         notice = "council.deadline.set",
         errors = CommandRoute.Errors.ALL)
-public class SetDeadline implements InputCommand<RoundContext, SentDeadline, None> {
+public class SetDeadline implements InputCommand<RoundContext, SentDeadline, None>, InlineEdit<RoundContext> {
 
     private final RoundTable rounds;
     private final RoundWriter writer;
@@ -65,6 +74,21 @@ public class SetDeadline implements InputCommand<RoundContext, SentDeadline, Non
     @Override
     public Permission permission(RoundContext context) {
         return context.asChair();
+    }
+
+    @Override
+    public List<EditField> fields(RoundContext context, Target posted) {
+        OffsetDateTime deadline = calendar.at(context.round().deadline());
+        return List.of(
+                EditField.of("date", "council.deadline.date", deadline.toLocalDate()),
+                EditField.of("time", "council.deadline.time", deadline.toLocalTime().truncatedTo(ChronoUnit.MINUTES)));
+    }
+
+    @Override
+    public ChangeLog changes(RoundContext context) {
+        Item item = context.round().item();
+        AuditStream stream = item.initiative() == null ? AuditStream.body(item.body()) : AuditStream.initiative(item.initiative());
+        return ChangeLog.of(stream, "council.deadline-set", "council.deadline-moved").about(context.round().id());
     }
 
     @Override

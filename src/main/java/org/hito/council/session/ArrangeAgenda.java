@@ -2,20 +2,32 @@ package org.hito.council.session;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.EditField;
+import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.Target;
+import org.hito.council.item.ItemTitles;
 import org.hito.council.round.AgendaItems;
 import org.hito.form.FieldError;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 
 /**
@@ -32,7 +44,7 @@ import org.springframework.core.annotation.Order;
         may = "arrange",
         notice = "council.agenda.arranged",
         errors = CommandRoute.Errors.ALL)
-public class ArrangeAgenda implements InputCommand<SessionContext, SentAgenda, None> {
+public class ArrangeAgenda implements InputCommand<SessionContext, SentAgenda, None>, InlineEdit<SessionContext> {
 
     /** @param secret null leaves the kind of vote unchanged */
     private record Wanted(
@@ -41,16 +53,47 @@ public class ArrangeAgenda implements InputCommand<SessionContext, SentAgenda, N
     private final SessionWriter writer;
     private final SessionTrail trail;
     private final AgendaItems items;
+    private final ItemTitles titles;
+    private final MessageSource messages;
 
-    ArrangeAgenda(SessionWriter writer, SessionTrail trail, AgendaItems items) {
+    ArrangeAgenda(SessionWriter writer, SessionTrail trail, AgendaItems items, ItemTitles titles, MessageSource messages) {
         this.writer = writer;
         this.trail = trail;
         this.items = items;
+        this.titles = titles;
+        this.messages = messages;
     }
 
     @Override
     public Permission permission(SessionContext context) {
         return context.organiser();
+    }
+
+    @Override
+    public List<EditField> fields(SessionContext context, Target posted) {
+        List<AgendaPoint> agenda = context.session().agenda();
+        Set<UUID> secret = items.secret(agenda.stream().map(AgendaPoint::item).toList());
+        Map<String, String> names = new LinkedHashMap<>();
+        Set<Integer> secretPoints = new TreeSet<>();
+        List<EditField> fields = new ArrayList<>();
+        for (AgendaPoint point : agenda) {
+            String title = titles.say(point.title());
+            names.put(String.valueOf(point.number()), title);
+            if (secret.contains(point.item()) && point.status() == AgendaStatus.WAITING) {
+                secretPoints.add(point.number());
+            }
+            fields.add(EditField.of("presenter-" + point.number(), label(title, "council.agenda.presenter"), point.slot().presenter()));
+            fields.add(EditField.of("minutes-" + point.number(), label(title, "council.agenda.minutes"), point.slot().minutes()));
+        }
+        UnaryOperator<String> name = it -> names.getOrDefault(it, it);
+        fields.add(new EditField("point", "conflict.agenda-order", List.copyOf(names.keySet()), name));
+        fields.add(new EditField("secret", "council.secret", secretPoints, name));
+        return fields;
+    }
+
+    @Override
+    public ChangeLog changes(SessionContext context) {
+        return ChangeLog.of(AuditStream.body(context.session().body()), "council.agenda-arranged", "council.point-added").about(context.session().id());
     }
 
     @Override
@@ -105,5 +148,9 @@ public class ArrangeAgenda implements InputCommand<SessionContext, SentAgenda, N
         if (secret != null && !point.heard() && point.status() == AgendaStatus.WAITING) {
             items.inSecret(point.item(), secret);
         }
+    }
+
+    private String label(String point, String key) {
+        return point + ": " + messages.getMessage(key, null, LocaleContextHolder.getLocale());
     }
 }

@@ -10,9 +10,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.command.EditField;
+import org.hito.command.Target;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.hito.platform.BadInput;
@@ -72,6 +77,25 @@ public class AttendanceCorrections {
         this.moments = moments;
         this.currentActor = currentActor;
         this.clock = clock;
+    }
+
+    /** The stored values of the form that corrects one period of a seat. */
+    public List<EditField> fields(UUID session, Target posted) {
+        List<Stay> stays = table.get(session).seats().stream()
+                .filter(it -> it.seat().toString().equals(posted.parameter("seat")))
+                .flatMap(it -> it.sat().stream())
+                .toList();
+        String number = Objects.requireNonNullElse(posted.parameter("stay"), "1");
+        Optional<Stay> stay = IntStream.range(0, stays.size())
+                .filter(i -> number.equals(String.valueOf(i + 1)))
+                .mapToObj(stays::get)
+                .findFirst();
+        Function<Instant, LocalTime> time = it -> calendar.at(it).toLocalTime().truncatedTo(ChronoUnit.MINUTES);
+        return List.of(
+                EditField.choice("mode", "council.session.attendance", stay.map(Stay::mode).orElse(AttendanceMode.ABSENT), "AttendanceMode"),
+                EditField.of("arrived", "council.attendance.arrived", stay.map(Stay::from).map(time).orElse(null)),
+                EditField.of("left", "council.attendance.left", stay.map(Stay::until).map(time).orElse(null)),
+                EditField.of("grounds", "council.grounds", null));
     }
 
     /** The caller has locked the session's draft minutes and checked the permission. */

@@ -3,11 +3,19 @@ package org.hito.council.session;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.EditField;
+import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
+import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
 import org.hito.platform.CommunityCalendar;
@@ -33,7 +41,7 @@ import org.springframework.core.annotation.Order;
         may = "move",
         notice = "council.session.moved",
         errors = CommandRoute.Errors.ALL)
-public class MoveSession implements InputCommand<SessionContext, SentMove, None> {
+public class MoveSession implements InputCommand<SessionContext, SentMove, None>, InlineEdit<SessionContext> {
 
     private static final int MAX_PLACE = 300;
 
@@ -80,6 +88,21 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
     @Override
     public Permission permission(SessionContext context) {
         return context.organiser();
+    }
+
+    @Override
+    public List<EditField> fields(SessionContext context, Target posted) {
+        OffsetDateTime planned = calendar.at(context.session().planned());
+        return List.of(
+                EditField.of("date", "council.session.move.date", planned.toLocalDate()),
+                EditField.of("time", "council.session.move.time", planned.toLocalTime().truncatedTo(ChronoUnit.MINUTES)),
+                EditField.of("place", "council.session.move.place", context.session().place()),
+                EditField.of("grounds", "council.session.add.grounds", null));
+    }
+
+    @Override
+    public ChangeLog changes(SessionContext context) {
+        return ChangeLog.of(AuditStream.body(context.session().body()), "council.session-moved", "council.session-relocated").about(context.session().id());
     }
 
     @Override

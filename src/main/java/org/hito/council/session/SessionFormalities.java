@@ -27,6 +27,10 @@ public class SessionFormalities {
         store(session, new Formalities(session.formalities().type(), true), AGENDA_APPROVED);
     }
 
+    public Formalities of(UUID session) {
+        return table.get(session).formalities();
+    }
+
     /** A null argument keeps the recorded value. Returns whether anything changed. */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean correct(UUID id, @Nullable SessionType type, @Nullable Boolean agendaApproved) {

@@ -12,7 +12,9 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
 import org.hito.command.Redirect;
 import org.hito.council.round.RoundsOfInitiative;
 import org.hito.creation.phase.DatesOfMilestones;
@@ -43,7 +45,7 @@ import tools.jackson.databind.node.ObjectNode;
         page = "/initiatives/{id}/arrival/correction",
         operation = "arrival_correct")
 @CommandForm(title = "creation.arrival.correction", lead = "creation.arrival.correction.lead", branching = true)
-public class CorrectArrival implements FormCommand<ArrivalSubject, Arrival> {
+public class CorrectArrival implements FormCommand<ArrivalSubject, Arrival>, Edit<ArrivalSubject> {
 
     private static final String PHASE = "phase";
 
@@ -88,6 +90,11 @@ public class CorrectArrival implements FormCommand<ArrivalSubject, Arrival> {
     public Permission permission(ArrivalSubject subject) {
         return access.permission(subject.initiative(), TeamRole.DIRECTOR)
                 .unless(subject.recorded() == null, NotBroughtIn::new);
+    }
+
+    @Override
+    public ChangeLog changes(ArrivalSubject subject) {
+        return ChangeLog.ofInitiative(subject.initiative().id(), "initiative.standing-corrected", "initiative.earlier-milestone-corrected", "initiative.earlier-launch-corrected", "initiative.earlier-minutes");
     }
 
     @Override

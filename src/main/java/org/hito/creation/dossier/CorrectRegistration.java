@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.creation.phase.Registrations;
@@ -23,6 +24,7 @@ import org.hito.workflow.correction.CorrectionGrounds;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.StaleForm;
 import org.hito.workflow.task.TaskForms;
 import org.hito.workflow.task.Topic;
 import org.springframework.stereotype.Component;
@@ -112,6 +114,7 @@ class CorrectRegistration {
         permission(initiative).require();
         Registrations.Kept before = kept(id);
         TaskForms.Handed handed = handed(initiative, before);
+        StaleForm.reject(handed, sent, ChangeLog.ofInitiative(id, "initiative.registration-corrected"));
         ObjectNode accepted =
                 submission.accept(handed.schema(), sent, handed.initial(), id).data();
         String grounds = CorrectionGrounds.taken(accepted);

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.audit.ChangeLog;
+import org.hito.command.FormVersion;
 import org.hito.council.advisory.Consultations;
 import org.hito.creation.check.CheckAgain;
 import org.hito.initiative.Initiative;
@@ -18,6 +20,7 @@ import org.hito.platform.StateMoved;
 import org.hito.workflow.correction.AnswersCorrected;
 import org.hito.workflow.correction.CorrectForm;
 import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.StaleForm;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -105,6 +108,9 @@ class CorrectStep {
         // Whoever submits the milestone or corrects too waits until this is through.
         Initiative initiative = initiatives.change(id, it -> it);
         Dossiers.Found found = found(initiative, form);
+        if (FormVersion.sent().isPresent()) {
+            StaleForm.reject(forms.handed(found.entry()), sent, ChangeLog.ofInitiative(id, "task.corrected").about(form));
+        }
         String processDefinition = forms.execute(found.entry(), sent);
         int round = initiative.milestone(found.phase()).round() + 1;
         checkAgain.execute(id, found.phase(), round, processDefinition);

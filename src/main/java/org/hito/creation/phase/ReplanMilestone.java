@@ -3,18 +3,23 @@ package org.hito.creation.phase;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.command.CommandRoute;
+import org.hito.command.EditField;
+import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputChecks;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
+import org.hito.command.Target;
 import org.hito.form.FieldError;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -38,7 +43,7 @@ import org.springframework.transaction.annotation.Transactional;
         page = "/initiatives/{id}/plan",
         operation = "initiative_plan",
         customPage = true)
-public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None> {
+public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>, InlineEdit<Initiative> {
 
     static final String NAME = "plan";
 
@@ -97,6 +102,21 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
         check.optionalGrounds(input.grounds());
         check.validate();
         return moves(initiative, wanted);
+    }
+
+    @Override
+    public List<EditField> fields(Initiative initiative, Target posted) {
+        List<EditField> fields = new ArrayList<>();
+        initiative.milestones().forEach(it -> fields.add(EditField.of(it.phase().name(), "Phase." + it.phase(), it.planned())));
+        fields.add(EditField.choice("phase", "creation.plan.phase", null, "Phase"));
+        fields.add(EditField.of("planned", "creation.plan.planned", null));
+        fields.add(EditField.of("grounds", "creation.plan.grounds", null));
+        return fields;
+    }
+
+    @Override
+    public ChangeLog changes(Initiative initiative) {
+        return ChangeLog.ofInitiative(initiative.id(), "initiative.replanned", "initiative.given-time-back");
     }
 
     @Override

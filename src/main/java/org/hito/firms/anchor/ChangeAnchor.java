@@ -3,7 +3,10 @@ package org.hito.firms.anchor;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
+import org.hito.command.Versioned;
 import org.hito.firms.need.Need;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
@@ -26,7 +29,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "anchor_change",
         notice = "anchor.recorded")
 @CommandForm(title = "anchor.change", button = "anchor.name.do")
-public class ChangeAnchor implements FormCommand<AnchorFirm, AnchorFirm> {
+public class ChangeAnchor implements FormCommand<AnchorFirm, AnchorFirm>, Versioned<AnchorFirm>, Edit<AnchorFirm> {
 
     private final AnchorVersions versions;
     private final Participation participation;
@@ -43,6 +46,16 @@ public class ChangeAnchor implements FormCommand<AnchorFirm, AnchorFirm> {
     @Override
     public Permission permission(AnchorFirm anchor) {
         return team.permission(anchor.initiative());
+    }
+
+    @Override
+    public Object state(AnchorFirm anchor) {
+        return List.of(anchor.id(), anchor.version());
+    }
+
+    @Override
+    public ChangeLog changes(AnchorFirm anchor) {
+        return ChangeLog.ofInitiative(anchor.initiative(), "business.anchor-changed", "business.anchor-ended").about(anchor.id());
     }
 
     @Override

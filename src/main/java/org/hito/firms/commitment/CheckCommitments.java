@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
 import org.hito.command.None;
 import org.hito.firms.commitment.FollowedCommitment.Result;
 import org.hito.initiative.TeamAccess;
@@ -37,7 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "commitment_tell",
         notice = "commitment.told")
 @CommandForm(title = "commitment.tell", branching = true)
-public class CheckCommitments implements FormCommand<FollowedCommitment, None> {
+public class CheckCommitments implements FormCommand<FollowedCommitment, None>, Edit<FollowedCommitment> {
 
     private final Commitments commitments;
     private final CommitmentTable table;
@@ -70,6 +72,11 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None> {
     @Override
     public Permission permission(FollowedCommitment commitment) {
         return team.permission(commitment.initiative());
+    }
+
+    @Override
+    public ChangeLog changes(FollowedCommitment commitment) {
+        return ChangeLog.ofInitiative(commitment.initiative(), "business.commitment-kept", "business.commitment-partly-kept", "business.commitment-not-kept").about(commitment.id());
     }
 
     @Override

@@ -4,6 +4,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.ChangeLog;
+import org.hito.command.Edit;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.firms.encounter.Encounter;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param <F> its form
  */
 public abstract class CorrectResult<T, F extends CorrectResult.Correction>
-        implements FormCommand<CorrectResult.Recorded<T>, EncounterChange>, SubjectLoader<CorrectResult.Recorded<T>> {
+        implements FormCommand<CorrectResult.Recorded<T>, EncounterChange>, SubjectLoader<CorrectResult.Recorded<T>>, Edit<CorrectResult.Recorded<T>> {
     /** What is done with it, and why. */
     interface Correction {
         Action action();
@@ -88,6 +90,11 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction>
     @Override
     public Permission permission(Recorded<T> recorded) {
         return firms.permission(recorded.encounter());
+    }
+
+    @Override
+    public ChangeLog changes(Recorded<T> recorded) {
+        return ChangeLog.ofInitiative(recorded.encounter().initiative(), "business.contact-corrected", "business.deal-corrected").about(recorded.id());
     }
 
     @Override

@@ -6,7 +6,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
 import org.hito.firms.encounter.EncounterChange.About;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
@@ -31,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "encounterChange_change",
         notice = "encounter.change.done")
 @CommandForm(title = "encounter.change")
-public class ChangeEncounter implements FormCommand<Encounter, Encounter> {
+public class ChangeEncounter implements FormCommand<Encounter, Encounter>, Edit<Encounter> {
     private final EncounterTable table;
     private final GuestTable guests;
     private final TellGuests tell;
@@ -77,6 +79,11 @@ public class ChangeEncounter implements FormCommand<Encounter, Encounter> {
     @Override
     public Permission permission(Encounter it) {
         return team.permission(it.initiative()).unless(!it.open(), () -> new StateMoved("problem.encounter-over"));
+    }
+
+    @Override
+    public ChangeLog changes(Encounter it) {
+        return ChangeLog.ofInitiative(it.initiative(), "business.encounter-changed").about(it.id());
     }
 
     @Override

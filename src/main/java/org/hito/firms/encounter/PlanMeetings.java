@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
 import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.initiative.TeamAccess;
@@ -31,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "encounter_plan",
         notice = "encounter.plan.done")
 @CommandForm(title = "encounter.plan")
-public class PlanMeetings implements FormCommand<Encounter, PageOf<Meeting>> {
+public class PlanMeetings implements FormCommand<Encounter, PageOf<Meeting>>, Edit<Encounter> {
 
     private static final String ROWS = "meetings";
 
@@ -64,6 +66,11 @@ public class PlanMeetings implements FormCommand<Encounter, PageOf<Meeting>> {
     @Override
     public Permission permission(Encounter it) {
         return team.permission(it.initiative()).unless(!it.open(), () -> new StateMoved("problem.encounter-over"));
+    }
+
+    @Override
+    public ChangeLog changes(Encounter it) {
+        return ChangeLog.ofInitiative(it.initiative(), "business.meetings-planned").about(it.id());
     }
 
     /** Starts with the current plan, or with a proposal if there is none. */

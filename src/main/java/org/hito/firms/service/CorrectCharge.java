@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentActor;
@@ -33,7 +35,7 @@ import tools.jackson.databind.node.ObjectNode;
         may = "correct",
         notice = "charge.corrected")
 @CommandForm(title = "charge.correct")
-public class CorrectCharge implements FormCommand<Charge, Charge> {
+public class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> {
 
     private final ChargeList charges;
     private final ChargeChangeTable changes;
@@ -63,6 +65,11 @@ public class CorrectCharge implements FormCommand<Charge, Charge> {
     @Override
     public Permission permission(Charge charge) {
         return team.permission(charge.initiative());
+    }
+
+    @Override
+    public ChangeLog changes(Charge charge) {
+        return ChangeLog.ofInitiative(charge.initiative(), "actor.charge-corrected").about(charge.id());
     }
 
     @Override

@@ -1,10 +1,12 @@
 package org.hito.identity.community;
 
 import org.hito.command.CommandRoute;
+import org.hito.command.ETagSource;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.command.Versioned;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 
@@ -16,16 +18,19 @@ import org.jspecify.annotations.Nullable;
         api = "PUT /api/community/{setting}",
         operation = "community_decide",
         notice = "community.changed")
+@ETagSource("/api/community")
 public class ChangeCommunitySetting
-        implements InputCommand<String, ChangeCommunitySetting.SentSetting, Community.Settled>, SubjectLoader<String> {
+        implements InputCommand<String, ChangeCommunitySetting.SentSetting, Community.Settled>, SubjectLoader<String>, Versioned<String> {
 
     /** @param value one of the setting's choices, or a value of its kind */
     public record SentSetting(@Nullable String value) {}
 
     private final DecideSettings decisions;
+    private final SettingTable table;
 
-    ChangeCommunitySetting(DecideSettings decisions) {
+    ChangeCommunitySetting(DecideSettings decisions, SettingTable table) {
         this.decisions = decisions;
+        this.table = table;
     }
 
     @Override
@@ -41,6 +46,15 @@ public class ChangeCommunitySetting
     @Override
     public Permission permission(String setting) {
         return decisions.permission();
+    }
+
+    /** All settings share one tag. The name is empty when they are read together. */
+    @Override
+    public Object state(String setting) {
+        if (!setting.isEmpty()) {
+            decisions.requireKnown(setting);
+        }
+        return table.all();
     }
 
     @Override

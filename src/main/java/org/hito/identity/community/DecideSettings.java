@@ -22,7 +22,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class DecideSettings {
 
-    static final String CHANGED = "community.setting-changed";
+    public static final String CHANGED = "community.setting-changed";
 
     private final List<CommunitySetting> all;
     private final CommunitySettings settings;
@@ -107,6 +107,10 @@ public class DecideSettings {
                     .changed("settingValue", before, value));
             events.publishEvent(new SettingChanged(setting.name()));
         }
+    }
+
+    void requireKnown(String name) {
+        setting(name);
     }
 
     private CommunitySetting setting(String name) {

@@ -4,10 +4,12 @@ import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
 import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.identity.People;
@@ -32,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
         operation = "agreement_write",
         back = "/initiatives/{id}/agreement")
 @CommandForm(title = "agreement.write")
-public class WriteAgreement implements FormCommand<Initiative, None>, ApiView<Initiative, AgreementView> {
+public class WriteAgreement implements FormCommand<Initiative, None>, ApiView<Initiative, AgreementView>, Edit<Initiative> {
 
     private final Agreements agreements;
     private final TeamAccess team;
@@ -68,6 +70,16 @@ public class WriteAgreement implements FormCommand<Initiative, None>, ApiView<In
     @Override
     public Permission permission(Initiative initiative) {
         return team.permission(initiative);
+    }
+
+    @Override
+    public ChangeLog changes(Initiative initiative) {
+        return ChangeLog.ofInitiative(initiative.id(), "operation.agreement-written");
+    }
+
+    @Override
+    public boolean isStored(Initiative initiative) {
+        return agreements.last(initiative.id()).isPresent();
     }
 
     @Override

@@ -2,7 +2,10 @@ package org.hito.operation.continuity;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.EditField;
+import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.SubjectLoader;
@@ -21,7 +24,7 @@ import org.hito.platform.Permission;
         customPage = true)
 public class PrepareBackingEnd
         implements InputCommand<PrepareBackingEnd.Subject, SentPreparation, Backing>,
-                SubjectLoader<PrepareBackingEnd.Subject> {
+                SubjectLoader<PrepareBackingEnd.Subject>, InlineEdit<PrepareBackingEnd.Subject> {
 
     public record Subject(Initiative initiative, Backing backing) {}
 
@@ -58,6 +61,17 @@ public class PrepareBackingEnd
     @Override
     public Permission permission(Subject subject) {
         return ends.permission(subject.initiative());
+    }
+
+    @Override
+    public List<EditField> fields(Subject subject, Target posted) {
+        return List.of(
+                EditField.of("prepared", "operation.backing.how", subject.backing().prepared()));
+    }
+
+    @Override
+    public ChangeLog changes(Subject subject) {
+        return ChangeLog.ofInitiative(subject.initiative().id(), "operation.backing-prepared").about(subject.backing().id());
     }
 
     @Override

@@ -1,7 +1,10 @@
 package org.hito.operation.representation;
 
 import java.util.List;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
+import org.hito.command.Versioned;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
@@ -22,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "representation_change",
         notice = "representation.recorded")
 @CommandForm(title = "representation.record")
-public class ChangeRepresentation implements FormCommand<Representation, Representation> {
+public class ChangeRepresentation implements FormCommand<Representation, Representation>, Versioned<Representation>, Edit<Representation> {
 
     private final RecordRepresentation record;
     private final TeamAccess team;
@@ -37,6 +40,16 @@ public class ChangeRepresentation implements FormCommand<Representation, Represe
     @Override
     public Permission permission(Representation last) {
         return team.permission(last.initiative());
+    }
+
+    @Override
+    public Object state(Representation last) {
+        return List.of(last.id(), last.version());
+    }
+
+    @Override
+    public ChangeLog changes(Representation last) {
+        return ChangeLog.ofInitiative(last.initiative(), "operation.representation-changed").about(last.id());
     }
 
     @Override

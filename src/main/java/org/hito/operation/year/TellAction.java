@@ -3,12 +3,16 @@ package org.hito.operation.year;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import org.hito.audit.ChangeLog;
 import org.hito.audit.Trail;
 import org.hito.command.ApiView;
 import org.hito.command.CommandRoute;
+import org.hito.command.EditField;
+import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
+import org.hito.command.Target;
 import org.hito.operation.plan.ActionMove;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
@@ -27,7 +31,7 @@ import org.springframework.transaction.annotation.Transactional;
         api = "POST /api/initiatives/{id}/years/{year:number}/actions/{action}",
         operation = "year_tell",
         customPage = true)
-public class TellAction implements InputCommand<PlannedAction, SentProgress, None>, ApiView<PlannedAction, YearView> {
+public class TellAction implements InputCommand<PlannedAction, SentProgress, None>, ApiView<PlannedAction, YearView>, InlineEdit<PlannedAction> {
 
     /**
      * @param note null leaves what was said before
@@ -82,6 +86,21 @@ public class TellAction implements InputCommand<PlannedAction, SentProgress, Non
         permission(subject).require();
         Told told = rules.read(subject.year(), subject.action(), input);
         return moves(actions.of(subject.year().id()), subject.action(), told);
+    }
+
+    @Override
+    public List<EditField> fields(PlannedAction subject, Target posted) {
+        return List.of(
+                EditField.of("progress", "operation.tell.progress", subject.action().progress()),
+                EditField.of("lastNote", "operation.tell.note", subject.action().note()),
+                EditField.of("plannedEnd", "conflict.action-end", subject.action().end()),
+                EditField.of("note", "operation.tell.note", null),
+                EditField.of("end", "operation.tell.end", null));
+    }
+
+    @Override
+    public ChangeLog changes(PlannedAction subject) {
+        return ChangeLog.ofInitiative(subject.year().initiative(), "operation.action-told", "operation.action-told-by-owner", "operation.action-moved").about(subject.year().number(), subject.action().name());
     }
 
     @Override

@@ -3,7 +3,11 @@ package org.hito.organisation.register;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
+import org.hito.command.Versioned;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.CommandForm;
@@ -27,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "actor_change",
         notice = "actor.changed")
 @CommandForm(title = "actor.change.title", button = "actor.change.do", branching = true)
-public class ChangeOrganisation implements FormCommand<Organisation, Organisation> {
+public class ChangeOrganisation implements FormCommand<Organisation, Organisation>, Versioned<Organisation>, Edit<Organisation> {
 
     private final Organisations organisations;
     private final OrganisationForm form;
@@ -45,6 +49,16 @@ public class ChangeOrganisation implements FormCommand<Organisation, Organisatio
     @Override
     public Permission permission(Organisation organisation) {
         return organisations.permission();
+    }
+
+    @Override
+    public Object state(Organisation organisation) {
+        return List.of(organisation.id(), OrganisationTable.facts(organisation));
+    }
+
+    @Override
+    public ChangeLog changes(Organisation organisation) {
+        return ChangeLog.of(AuditStream.SYSTEM, "actor.organisation-changed", "actor.organisations-merged").about(organisation.id());
     }
 
     /** Each organisation has its own draft of the form. */

@@ -2,11 +2,15 @@ package org.hito.project.group;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
+import org.hito.command.Versioned;
 import org.hito.council.round.VotersOnProject;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -36,7 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "workingGroup_change",
         notice = "project.group.changed")
 @CommandForm(title = "project.group.change", lead = "project.group.change.lead")
-public class ChangeWorkingGroup implements FormCommand<WorkingGroup, WorkingGroup> {
+public class ChangeWorkingGroup implements FormCommand<WorkingGroup, WorkingGroup>, Versioned<WorkingGroup>, Edit<WorkingGroup> {
 
     private final ProjectAccess access;
     private final WorkingGroups groups;
@@ -72,6 +76,16 @@ public class ChangeWorkingGroup implements FormCommand<WorkingGroup, WorkingGrou
     @Override
     public Permission permission(WorkingGroup group) {
         return access.permissionToChange(group);
+    }
+
+    @Override
+    public Object state(WorkingGroup group) {
+        return List.of(group.id(), group.theme(), group.purpose(), new TreeSet<>(group.members()));
+    }
+
+    @Override
+    public ChangeLog changes(WorkingGroup group) {
+        return ChangeLog.ofInitiative(group.initiative(), "project.group-changed").about(group.id());
     }
 
     @Override

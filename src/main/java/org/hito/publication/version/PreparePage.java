@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
@@ -42,7 +43,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "version_prepare",
         status = HttpStatus.CREATED)
 @CommandForm(title = "publication.prepare", lead = "publication.prepare.lead")
-public class PreparePage implements FormCommand<Initiative, PageVersion>, SubjectLoader<Initiative> {
+public class PreparePage implements FormCommand<Initiative, PageVersion>, SubjectLoader<Initiative>, Edit<Initiative> {
 
     private final Initiatives initiatives;
     private final InitiativeAccess access;
@@ -103,6 +104,11 @@ public class PreparePage implements FormCommand<Initiative, PageVersion>, Subjec
     @Override
     public Permission permission(Initiative it) {
         return access.permission(it, TeamRole.DIRECTOR);
+    }
+
+    @Override
+    public boolean isStored(Initiative it) {
+        return !table.of(it.id()).isEmpty();
     }
 
     @Override

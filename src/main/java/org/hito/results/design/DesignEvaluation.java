@@ -6,9 +6,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
+import org.hito.command.Versioned;
 import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
@@ -23,6 +26,7 @@ import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -36,7 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
         notice = "results.design.saved",
         back = "/initiatives/{id}/results/design")
 @CommandForm(title = "results.design.title", button = "results.design.do")
-public class DesignEvaluation implements FormCommand<Initiative, EvaluationDesign> {
+public class DesignEvaluation implements FormCommand<Initiative, EvaluationDesign>, Versioned<Initiative>, Edit<Initiative> {
 
     private final EvaluationDesigns designs;
     private final Indicators indicators;
@@ -72,6 +76,21 @@ public class DesignEvaluation implements FormCommand<Initiative, EvaluationDesig
     @Override
     public Permission permission(Initiative initiative) {
         return team.permission(initiative);
+    }
+
+    @Override
+    public @Nullable Object state(Initiative initiative) {
+        return designs.last(initiative.id()).map(it -> List.of(it.initiative(), it.version())).orElse(null);
+    }
+
+    @Override
+    public ChangeLog changes(Initiative initiative) {
+        return ChangeLog.ofInitiative(initiative.id(), "results.evaluation-designed", "results.evaluation-design-changed");
+    }
+
+    @Override
+    public boolean isStored(Initiative initiative) {
+        return designs.last(initiative.id()).isPresent();
     }
 
     /** Starts with the last version. The first version starts with the baselines that are already frozen. */

@@ -94,7 +94,8 @@ public class CorrectForm {
     }
 
     private TaskForms.Handed handed(FormEntry entry, HandleTask.Finished task) {
-        return reason.askedIn(task.handed()).on(new Topic(entry.initiative(), entry.id()));
+        // The second id keeps this draft apart from that of a command with the same form.
+        return reason.askedIn(task.handed()).on(new Topic(entry.initiative(), entry.initiative()));
     }
 
     /**

@@ -2,7 +2,12 @@ package org.hito.workflow.group;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
+import org.hito.command.Versioned;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.Permission;
@@ -28,7 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
         api = "PUT /api/task-groups/{id}",
         notice = "task-group.saved")
 @CommandForm(title = "task-group.change")
-public class ChangeTaskGroup implements FormCommand<TaskGroup, TaskGroup> {
+public class ChangeTaskGroup implements FormCommand<TaskGroup, TaskGroup>, Versioned<TaskGroup>, Edit<TaskGroup> {
 
     private final TaskGroups groups;
     private final TaskGroupDirectory directory;
@@ -45,6 +50,16 @@ public class ChangeTaskGroup implements FormCommand<TaskGroup, TaskGroup> {
     @Override
     public Permission permission(TaskGroup group) {
         return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public Object state(TaskGroup group) {
+        return List.of(group.id(), group.name(), new TreeSet<>(group.members()));
+    }
+
+    @Override
+    public ChangeLog changes(TaskGroup group) {
+        return ChangeLog.of(AuditStream.SYSTEM, "task.group-changed").about(group.id());
     }
 
     @Override

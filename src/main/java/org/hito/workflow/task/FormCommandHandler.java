@@ -5,6 +5,7 @@ import java.util.Objects;
 import org.hito.command.CommandDefinition;
 import org.hito.command.CommandHandler;
 import org.hito.command.Confirmation;
+import org.hito.command.Edit;
 import org.hito.command.Route;
 import org.hito.command.SentForm;
 import org.hito.command.Target;
@@ -28,7 +29,7 @@ record FormCommandHandler<S, R>(
 
     ResponseEntity<Object> api(HttpServletRequest request, @RequestBody SentForm sent) {
         Target target = definition.api().target(request);
-        return definition.response(forms.submit(definition, target, sent, (subject, result) -> result), target);
+        return forms.respond(definition, target, sent);
     }
 
     String show(HttpServletRequest request, Model model) {
@@ -60,6 +61,9 @@ record FormCommandHandler<S, R>(
         Target target = route.target(request);
         S subject = definition.subjects().find(target);
         TaskForms.Handed form = forms.permittedForm(definition, subject, target, toFillIn);
+        if (definition.command() instanceof Edit) {
+            StartFormPage.editing(form, model);
+        }
         CommandForm page = FormCommands.page(definition);
         String title = definition.subjects().title(subject);
         String backLabel = page.backLabel().isEmpty()

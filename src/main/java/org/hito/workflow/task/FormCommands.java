@@ -1,16 +1,19 @@
 package org.hito.workflow.task;
 
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import org.hito.command.CommandDefinition;
 import org.hito.command.Commands;
+import org.hito.command.Edit;
 import org.hito.command.SentForm;
 import org.hito.command.Target;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -41,14 +44,20 @@ public class FormCommands {
         return submit(commands.definition(type), target, new SentForm(data, null), (subject, result) -> result);
     }
 
+    <S, R> ResponseEntity<Object> respond(CommandDefinition<S, R> definition, Target target, SentForm sent) {
+        return commands.response(definition, submit(definition, target, sent, (subject, result) -> result), target);
+    }
+
     /** @param outcome makes the return value from the subject and the result */
     <S, R, T> T submit(CommandDefinition<S, R> definition, Target route, SentForm sent, BiFunction<S, R, T> outcome) {
         Target target = target(definition, route, sent);
         return commands.execute(definition, target, subject -> {
             FormCommand<S, R> command = command(definition);
+            TaskForms.Handed form = form(definition, subject, target);
+            requireCurrent(command, subject, form, sent.data());
             FormInput input = new FormInput(
                     submission,
-                    form(definition, subject, target),
+                    form,
                     submission.data(sent, definition.route().name()),
                     definition.subjects().initiative(subject),
                     () -> command.precondition(subject));
@@ -97,6 +106,19 @@ public class FormCommands {
         UUID about = Ids.find(target.text("id")).orElse(null);
         return command.adjust(
                 forms.getObject().blank(definition.route().name(), command.prefill(subject), about), subject);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <S> void requireCurrent(
+            FormCommand<S, ?> command, S subject, TaskForms.Handed form, @Nullable ObjectNode typed) {
+        if (command instanceof Edit && typed != null) {
+            Edit<S> edit = (Edit<S>) command;
+            Optional<StaleForm> stale = StaleForm.detect(form, typed, edit.changes(subject));
+            if (stale.isPresent() && edit.isStored(subject)) {
+                command.precondition(subject).require();
+                throw stale.get();
+            }
+        }
     }
 
     private static Target target(CommandDefinition<?, ?> definition, Target route, SentForm sent) {

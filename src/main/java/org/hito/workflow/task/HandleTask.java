@@ -1,8 +1,12 @@
 package org.hito.workflow.task;
 
 import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.Trail;
+import org.hito.command.EntityTags;
+import org.hito.command.Target;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +25,7 @@ public class HandleTask {
     private final Trail trail;
     private final CurrentActor currentActor;
     private final Clock clock;
+    private final EntityTags tags;
 
     HandleTask(
             MyTasks myTasks,
@@ -29,7 +34,7 @@ public class HandleTask {
             FormSubmission submission,
             Trail trail,
             CurrentActor currentActor,
-            Clock clock) {
+            Clock clock, EntityTags tags) {
         this.myTasks = myTasks;
         this.table = table;
         this.forms = forms;
@@ -37,12 +42,22 @@ public class HandleTask {
         this.trail = trail;
         this.currentActor = currentActor;
         this.clock = clock;
+        this.tags = tags;
     }
 
     @Transactional(readOnly = true)
     public TaskForms.Handed form(String id) {
         TaskInHand task = myTasks.inHand(id);
         mustBeOpen(task.row());
+        return forms.hand(task);
+    }
+
+    /** The form for the API. Also sends the ETag of its draft. */
+    @Transactional(readOnly = true)
+    public TaskForms.Handed taggedForm(String id) {
+        TaskInHand task = myTasks.inHand(id);
+        mustBeOpen(task.row());
+        tags.send(draftState(id, task.draft()));
         return forms.hand(task);
     }
 
@@ -80,7 +95,15 @@ public class HandleTask {
             throw new StateMoved("problem.secret-draft");
         }
         TaskForms.Handed handed = forms.hand(task);
-        keep(id, submission.acceptDraft(handed.schema(), FormSubmission.required(data), handed.initial()));
+        tags.replace(Target.NONE.with("id", id), () -> draftState(id, inMyHand(id).draft()), () -> {
+            ObjectNode accepted = submission.acceptDraft(handed.schema(), FormSubmission.required(data), handed.initial());
+            keep(id, accepted);
+            return draftState(id, accepted.toString());
+        });
+    }
+
+    private static List<String> draftState(String id, @Nullable String draft) {
+        return List.of(id, Objects.toString(draft, ""));
     }
 
     /** What somebody has typed, just as it stands: also what is wrong is not lost, unless it is secret. */

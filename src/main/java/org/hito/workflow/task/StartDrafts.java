@@ -1,11 +1,16 @@
 package org.hito.workflow.task;
 
 import io.swagger.v3.oas.annotations.media.Schema;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.command.EntityTags;
+import org.hito.command.FormVersion;
+import org.hito.command.Target;
 import org.hito.form.FormData;
 import org.hito.platform.CurrentActor;
 import org.jspecify.annotations.Nullable;
@@ -19,9 +24,9 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 public class StartDrafts {
 
-    /** A draft and when it was kept. */
+    /** @param version of the record that the draft edits, when its form was opened */
     @Schema(name = "FormDraft")
-    public record Draft(ObjectNode data, Instant savedAt) {}
+    public record Draft(ObjectNode data, Instant savedAt, @JsonIgnore @Nullable FormVersion version) {}
 
     private final FormCommands forms;
     private final FormSubmission submission;
@@ -29,6 +34,7 @@ public class StartDrafts {
     private final JsonMapper json;
     private final CurrentActor currentActor;
     private final Clock clock;
+    private final EntityTags tags;
 
     StartDrafts(
             FormCommands forms,
@@ -36,13 +42,14 @@ public class StartDrafts {
             JdbcClient jdbc,
             JsonMapper json,
             CurrentActor currentActor,
-            Clock clock) {
+            Clock clock, EntityTags tags) {
         this.forms = forms;
         this.submission = submission;
         this.jdbc = jdbc;
         this.json = json;
         this.currentActor = currentActor;
         this.clock = clock;
+        this.tags = tags;
     }
 
     /** The form, for those who may begin what it begins. */
@@ -51,36 +58,49 @@ public class StartDrafts {
     }
 
     public Optional<Draft> find(TaskForms.Handed handed) {
-        return jdbc.sql("SELECT data, saved_at FROM inbox_start_draft WHERE person = ? AND form = ? AND topic = ?")
+        return jdbc.sql("SELECT data, saved_at, version FROM inbox_start_draft WHERE person = ? AND form = ? AND topic = ?")
                 .params(
                         currentActor.person(),
                         handed.schema().id(),
                         handed.topic().toString())
                 .query((row, n) -> new Draft(
                         FormData.carriedOver(handed.schema(), (ObjectNode) json.readTree(row.getString("data"))),
-                        row.getTimestamp("saved_at").toInstant()))
+                        row.getTimestamp("saved_at").toInstant(),
+                        FormVersion.parse(row.getString("version")).orElse(null)))
                 .optional();
     }
 
-    /** What a program may go on with. */
+    /** The draft for the API. Also sends its ETag. */
     public Optional<Draft> readable(TaskForms.Handed handed) {
-        return find(handed).map(it -> new Draft(handed.readable(it.data()), it.savedAt()));
+        Optional<Draft> draft = find(handed);
+        draft.ifPresent(it -> tags.send(it.data()));
+        return draft.map(it -> new Draft(handed.readable(it.data()), it.savedAt(), it.version()));
     }
 
     /** What a program sends: types are checked, completeness is not. */
     @Transactional
     public void keepChecked(TaskForms.Handed handed, @Nullable ObjectNode data) {
-        keep(handed, submission.acceptDraft(handed.schema(), FormSubmission.required(data), handed.initial()));
+        tags.replace(Target.of(currentActor.person()), () -> find(handed).map(Draft::data).orElse(null), () -> {
+            ObjectNode accepted = submission.acceptDraft(handed.schema(), FormSubmission.required(data), handed.initial());
+            keep(handed, accepted);
+            return accepted;
+        });
     }
 
     /** What somebody has typed, just as it stands: also what is wrong is not lost. */
     @Transactional
     public void keep(TaskForms.Handed handed, ObjectNode typed) {
+        keep(handed, typed, FormVersion.sent().orElse(null));
+    }
+
+    @Transactional
+    void keep(TaskForms.Handed handed, ObjectNode typed, @Nullable FormVersion version) {
         jdbc.sql(
                         """
-                        INSERT INTO inbox_start_draft (person, form, topic, data, saved_at) VALUES (?, ?, ?, ?, ?)
+                        INSERT INTO inbox_start_draft (person, form, topic, data, saved_at, version) VALUES (?, ?, ?, ?, ?, ?)
                         ON CONFLICT (person, form, topic)
-                          DO UPDATE SET data = excluded.data, saved_at = excluded.saved_at
+                          DO UPDATE
+                        SET data = excluded.data, saved_at = excluded.saved_at, version = excluded.version
                         """)
                 .params(
                         currentActor.person(),
@@ -88,6 +108,7 @@ public class StartDrafts {
                         handed.topic().toString(),
                         typed.toString(),
                         Timestamp.from(clock.instant()))
+                .param(Objects.toString(version, null))
                 .update();
     }
 

@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.hito.command.Confirmation;
+import org.hito.command.FormVersion;
 import org.hito.form.FieldError;
 import org.hito.form.FormBody;
 import org.hito.form.FormData;
@@ -39,6 +40,7 @@ public class StartFormPage {
     private static final String WARNED = "_warned";
     private static final String ANYWAY = "inbox.start-form.anyway";
     private static final String TOPIC = "_topic";
+    private static final String VERSION = "formVersion";
 
     /** Query that the page was opened with: whoever keeps a draft comes back to the same one. */
     private static final String OPENED = "_opened";
@@ -167,12 +169,22 @@ public class StartFormPage {
         this.asked = asked;
     }
 
+    /** Marks the form as an edit of the stored values. It keeps the version that it was opened with until it is saved. */
+    public static void editing(Handed stored, Model model) {
+        model.addAttribute(VERSION, FormVersion.sent().orElseGet(() -> version(stored)));
+    }
+
+    private static FormVersion version(Handed stored) {
+        return FormVersion.of(stored.data().properties());
+    }
+
     /** The form as it is handed out, or the draft of it where one was kept. */
     public String blank(Around around, Handed handed, Model model) {
         Optional<StartDrafts.Draft> kept = drafts.find(handed);
         ObjectNode data = kept.map(it -> FormData.overlay(handed.schema(), it.data(), handed.initial()))
                 .orElseGet(handed::data);
         model.addAttribute("resumed", kept.isPresent());
+        kept.map(StartDrafts.Draft::version).ifPresent(it -> model.addAttribute(VERSION, it));
         return show(around, handed, data, kept, List.of(), model);
     }
 
@@ -214,6 +226,9 @@ public class StartFormPage {
             }
             ObjectNode data = browser.decode(handed.schema(), typed, handed.initial());
             return pressed(around, handed, typed, data, question, act, model);
+        } catch (StaleForm stale) {
+            answer(request, HttpStatus.CONFLICT);
+            return merged(around, stale.merge(), model);
         } catch (FormInvalid invalid) {
             answer(request, HttpStatus.UNPROCESSABLE_CONTENT);
             return edited(around, handed, typed, invalid.fieldErrors(), model);
@@ -274,6 +289,16 @@ public class StartFormPage {
         return question == null
                 ? next
                 : new Confirmation(question, around.about(), around.path(), around.path(), typed).show(model);
+    }
+
+    /** The user now sees the other change, so the form and its draft move to the current version. */
+    private String merged(Around around, StaleForm.Merge merge, Model model) {
+        Handed current = merge.current();
+        FormVersion version = version(current);
+        drafts.keep(current, merge.data(), version);
+        model.addAttribute(VERSION, version);
+        model.addAttribute("conflict", browser.conflict(merge, around.initiative(), LocaleContextHolder.getLocale()));
+        return show(around, current, merge.data(), drafts.find(current), List.of(), model);
     }
 
     private String again(Around around) {

@@ -1,18 +1,24 @@
 package org.hito.workflow.task;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.audit.LastChanges;
+import org.hito.command.EditConflict;
 import org.hito.document.Documents;
 import org.hito.document.UploadDocument;
 import org.hito.form.FieldError;
 import org.hito.form.FieldType;
 import org.hito.form.FormBody;
 import org.hito.form.FormDocument;
+import org.hito.form.FormField;
 import org.hito.form.FormSchema;
+import org.hito.form.FormValue;
+import org.hito.form.FormValues;
 import org.hito.form.FormView;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.task.TaskForms.Handed;
@@ -21,6 +27,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.multipart.MultipartFile;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Between the HTML of a form and its data: parameters and uploaded files in, a view out. */
@@ -31,12 +38,14 @@ public class TaskBrowserForm {
     private final Documents documents;
     private final MessageSource messages;
     private final FormGrids grids;
+    private final LastChanges changes;
 
-    TaskBrowserForm(UploadDocument upload, Documents documents, MessageSource messages, FormGrids grids) {
+    TaskBrowserForm(UploadDocument upload, Documents documents, MessageSource messages, FormGrids grids, LastChanges changes) {
         this.upload = upload;
         this.documents = documents;
         this.messages = messages;
         this.grids = grids;
+        this.changes = changes;
     }
 
     /** Parameters of a page that takes no files. */
@@ -69,6 +78,25 @@ public class TaskBrowserForm {
         return FormView.of(handed.schema(), data, errors, id -> document(initiative, id), messages, locale)
                 .telling(told(handed, initiative))
                 .withGrids(initiative == null ? Map.of() : grids.views(handed.schema(), data, initiative));
+    }
+
+    /** Describes the other person's change to a stale form. */
+    EditConflict conflict(StaleForm.Merge merge, @Nullable UUID initiative, Locale locale) {
+        ObjectNode saved = merge.current().data().objectNode();
+        List<FormValue> values = new ArrayList<>();
+        for (FormField field : merge.changed()) {
+            JsonNode value = merge.current().data().path(field.key());
+            if (value.isEmpty() && value.asString("").isEmpty()) {
+                values.add(FormValue.of(field.path(), field.label(), messages.getMessage("conflict.empty", null, locale)));
+            } else {
+                saved.set(field.key(), value);
+            }
+        }
+        values.addAll(0, FormValues.of(merge.current().schema(), saved, id -> document(initiative, id), messages, locale));
+        return new EditConflict(
+                Optional.ofNullable(merge.log()).flatMap(changes::of).orElse(null),
+                values,
+                merge.contested().stream().map(FormField::label).toList());
     }
 
     /** What other forms have asked, with the documents among it. */

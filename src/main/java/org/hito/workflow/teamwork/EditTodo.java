@@ -1,8 +1,10 @@
 package org.hito.workflow.teamwork;
 
 import java.util.Set;
+import org.hito.audit.ChangeLog;
 import org.hito.audit.Trail;
 import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -20,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
         may = "edit",
         notice = "todo.edited")
 @CommandForm(title = "todo.edit")
-public class EditTodo implements FormCommand<Todo, Todo> {
+public class EditTodo implements FormCommand<Todo, Todo>, Edit<Todo> {
 
     private final Todos todos;
     private final TodoTable table;
@@ -39,6 +41,11 @@ public class EditTodo implements FormCommand<Todo, Todo> {
     @Override
     public Permission permission(Todo todo) {
         return todos.permissionWhileOpen(todo);
+    }
+
+    @Override
+    public ChangeLog changes(Todo todo) {
+        return ChangeLog.ofInitiative(todo.initiative(), TeamworkRecords.EDITED).about(todo.id());
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.command.Commands;
+import org.hito.command.FormVersion;
 import org.hito.command.Redirect;
 import org.hito.command.Target;
 import org.hito.council.body.ChangeRule;
@@ -41,6 +42,7 @@ class RulePage {
             AfterRequest.told(rejected);
             return back.notice(messages.getMessage(rejected.messageKey(), rejected.args(), locale), "bad")
                     .with("typedRule", typed)
+                    .with("typedVersion", FormVersion.sent().map(FormVersion::toString).orElse(""))
                     .send(flash);
         }
     }

@@ -1,11 +1,17 @@
 package org.hito.council.round.web;
 
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.UUID;
 import org.hito.command.CommandRoute;
+import org.hito.command.ETagSource;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.SentForm;
+import org.hito.command.Versioned;
 import org.hito.council.round.CastBallot;
+import org.hito.council.round.RollSeat;
 import org.hito.council.round.RoundContext;
 import org.hito.platform.Permission;
 
@@ -18,7 +24,8 @@ import org.hito.platform.Permission;
         operation = "round_ballot",
         may = "ballot",
         customPage = true)
-class SubmitBallot implements InputCommand<RoundContext, SentForm, None> {
+@ETagSource("/api/rounds/{id}")
+class SubmitBallot implements InputCommand<RoundContext, SentForm, None>, Versioned<RoundContext> {
 
     private final BallotBox ballots;
     private final CastBallot castBallot;
@@ -31,6 +38,20 @@ class SubmitBallot implements InputCommand<RoundContext, SentForm, None> {
     @Override
     public Permission permission(RoundContext context) {
         return context.asVoter();
+    }
+
+    /** The user's own ballot. For a secret ballot, or one that another person cast for the seat, only who cast it. */
+    @Override
+    public Object state(RoundContext context) {
+        UUID person = context.reader().person();
+        Optional<RollSeat> seat = context.round().seatFor(person);
+        return Arrays.asList(
+                context.round().id(),
+                seat.map(RollSeat::voter).orElse(null),
+                seat.map(RollSeat::ballot)
+                        .filter(it -> !context.round().secret() && it.person().equals(person))
+                        .map(it -> Arrays.asList(it.vote(), it.grounds(), it.conditions(), it.chosen()))
+                        .orElse(null));
     }
 
     @Override

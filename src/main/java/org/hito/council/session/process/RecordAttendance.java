@@ -1,13 +1,20 @@
 package org.hito.council.session.process;
 
+import java.util.List;
 import java.util.Objects;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
+import org.hito.command.EditField;
+import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.SentForm;
+import org.hito.command.Target;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionContext;
+import org.hito.council.session.SessionStatus;
 import org.hito.council.session.TakeAttendance;
 import org.hito.form.FormSchema;
 import org.hito.platform.Permission;
@@ -32,7 +39,7 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "session_attendance_1",
         may = "attendance",
         customPage = true)
-public class RecordAttendance implements InputCommand<SessionContext, SentForm, None> {
+public class RecordAttendance implements InputCommand<SessionContext, SentForm, None>, InlineEdit<SessionContext> {
 
     /** @param data the current attendance */
     public record Form(FormSchema schema, ObjectNode data) {}
@@ -62,6 +69,20 @@ public class RecordAttendance implements InputCommand<SessionContext, SentForm, 
     @Override
     public Permission permission(SessionContext context) {
         return context.attendanceTaker();
+    }
+
+    @Override
+    public List<EditField> fields(SessionContext context, Target posted) {
+        boolean begun = context.session().status() != SessionStatus.CONVENED;
+        return context.session().seats().stream()
+                .filter(it -> begun && posted.parameter("seat-" + it.seat()) != null)
+                .map(it -> EditField.choice("seat-" + it.seat(), it.institution(), it.now(), "AttendanceMode"))
+                .toList();
+    }
+
+    @Override
+    public ChangeLog changes(SessionContext context) {
+        return ChangeLog.of(AuditStream.body(context.session().body()), "council.session-opened", "council.session-joined", "council.session-represented", "council.session-left").about(context.session().id());
     }
 
     @Override

@@ -69,7 +69,7 @@ class AgendaPages {
     @TodayOnly
     @GetMapping("/agenda")
     String agenda(@PathVariable String id, Model model) {
-        SessionView meeting = arrangeable(id);
+        SessionView meeting = arrangeable(id, model);
         List<Row> rows = meeting.agenda().stream()
                 .map(it -> new Row(it, it.presenter(), Objects.toString(it.minutes(), null), it.secret()))
                 .toList();
@@ -92,7 +92,7 @@ class AgendaPages {
 
     /** Shows the typed rows again with one point moved by one place, without saving. */
     private String shift(String id, int number, int by, HttpServletRequest request, Model model) {
-        SessionView meeting = arrangeable(id);
+        SessionView meeting = arrangeable(id, model);
         List<Row> rows = new ArrayList<>();
         for (TypedSlot typed : TypedSlot.all(Target.of(request))) {
             meeting.agenda().stream()
@@ -131,9 +131,10 @@ class AgendaPages {
         }
     }
 
-    private SessionView arrangeable(String id) {
+    private SessionView arrangeable(String id, Model model) {
         SessionContext context = access.context(seen(id));
         arrange.permission(context).and(arrange.precondition(context)).require();
+        model.addAttribute("saved", arrange.fields(context, Target.NONE));
         return views.of(context);
     }
 

@@ -290,4 +290,11 @@ public record SessionView(
     public @Nullable SeatLine mySeat() {
         return attendance.stream().filter(SeatLine::mine).findFirst().orElse(null);
     }
+
+    /** The stored values of the attendance form, by parameter name. There are none before the session begins. */
+    public Map<String, AttendanceMode> attendanceValues() {
+        return status == SessionStatus.CONVENED
+                ? Map.of()
+                : attendance.stream().collect(Collectors.toMap(it -> "seat-" + it.seat(), SeatLine::now));
+    }
 }

@@ -4,7 +4,6 @@ import java.util.UUID;
 import org.hito.command.NotACommand;
 import org.hito.creation.dossier.Corrections;
 import org.hito.platform.Ids;
-import org.hito.platform.StateMoved;
 import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.StartFormPage;
 import org.hito.workflow.task.StartFormPage.Around;
@@ -43,6 +42,7 @@ class CorrectionPages {
     String form(@PathVariable String id, @PathVariable String form, Model model) {
         UUID initiative = Ids.ofInitiative(id);
         TaskForms.Handed handed = corrections.handed(initiative, form);
+        StartFormPage.editing(handed, model);
         return page.blank(around(initiative, handed), handed, model);
     }
 
@@ -56,12 +56,8 @@ class CorrectionPages {
             RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
         TaskForms.Handed handed = corrections.handed(initiative, form);
+        StartFormPage.editing(handed, model);
         return page.sent(around(initiative, handed), handed, request, model, data -> {
-            // The page names the version whose answers it showed.
-            String shown = request.getParameter("_topic");
-            if (shown != null && !shown.equals(handed.topic().toString())) {
-                throw StateMoved.slip("problem.corrected-meanwhile");
-            }
             corrections.execute(initiative, form, data);
             flash.addFlashAttribute("notice", "creation.correction.done");
             flash.addFlashAttribute("noticeTone", "good");

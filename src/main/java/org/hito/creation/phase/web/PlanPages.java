@@ -186,6 +186,7 @@ class PlanPages {
                                 .filter(it -> it.reached() == null)
                                 .toList());
         model.addAttribute("sent", sent);
+        model.addAttribute("saved", replan.fields(initiative, Target.NONE));
         model.addAttribute("running", openPhase(initiative));
         model.addAttribute("today", calendar.today());
         if (!model.containsAttribute("errors")) {

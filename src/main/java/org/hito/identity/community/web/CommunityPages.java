@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.hito.command.EditField;
 import org.hito.command.NotACommand;
 import org.hito.identity.community.Community;
 import org.hito.identity.community.CommunitySetting;
@@ -44,12 +45,14 @@ class CommunityPages {
     private final DecideSettings decisions;
     private final Logos logos;
     private final MessageSource texts;
+    private final SettingsForm form;
 
-    CommunityPages(Community community, DecideSettings decisions, Logos logos, MessageSource texts) {
+    CommunityPages(Community community, DecideSettings decisions, Logos logos, MessageSource texts, SettingsForm form) {
         this.community = community;
         this.decisions = decisions;
         this.logos = logos;
         this.texts = texts;
+        this.form = form;
     }
 
     /** Values in words. */
@@ -117,6 +120,7 @@ class CommunityPages {
         return new ModelAndView("community/community")
                 .addObject("parts", parts)
                 .addObject("typed", typed)
+                .addObject("saved", fields(language, settled))
                 .addObject("wrong", wrong)
                 .addObject("changes", community.changes())
                 .addObject("mayChange", decisions.permission().isGranted())
@@ -132,7 +136,7 @@ class CommunityPages {
             Locale language,
             RedirectAttributes flash)
             throws IOException {
-        Map<String, String> values = changed(sent);
+        Map<String, String> values = SettingsForm.changed(sent);
         Map<String, BadInput> refusedPicture = new HashMap<>();
         if (picture != null && !picture.isEmpty()) {
             try {
@@ -144,7 +148,7 @@ class CommunityPages {
             values.put(CommunityProfile.LOGO, "");
         }
         try {
-            decisions.decide(values, refusedPicture);
+            form.save(values, refusedPicture, () -> fields(language, community.settled()));
         } catch (SettingsRefused refused) {
             Map<String, String> wrong = refused.refusals().entrySet().stream()
                     .collect(Collectors.toMap(Map.Entry::getKey, it -> say(it.getValue(), language)));
@@ -156,20 +160,15 @@ class CommunityPages {
         return new ModelAndView(PAGE);
     }
 
-    /** Without what stands as it was shown: somebody else may have decided it since. Other parameters are no settings. */
-    private static Map<String, String> changed(Map<String, String> sent) {
-        Map<String, String> changed = new HashMap<>();
-        sent.forEach((name, value) -> {
-            String shown = sent.get("was-" + name);
-            if (name.matches("[A-Z][A-Z_]*") && (shown == null || !plain(shown).equals(plain(value)))) {
-                changed.put(name, value);
-            }
-        });
-        return changed;
-    }
-
-    private static String plain(String sent) {
-        return sent.replace("\r\n", "\n").strip();
+    private List<EditField> fields(Locale language, List<Community.Settled> settled) {
+        Words words = new Words(language, settled);
+        return settled.stream()
+                .map(it -> new EditField(
+                        it.name(),
+                        "CommunitySetting." + it.name(),
+                        it.kind() == CommunitySetting.Kind.NUMBER ? words.of(it.value()) : it.value(),
+                        value -> it.kind() == CommunitySetting.Kind.PICTURE ? "conflict.image" : words.of(it.name(), value)))
+                .toList();
     }
 
     @PostMapping("/logo")

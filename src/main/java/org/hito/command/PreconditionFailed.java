@@ -1,0 +1,22 @@
+package org.hito.command;
+
+import org.hito.platform.ProblemException;
+import org.springframework.http.HttpStatus;
+
+/** The {@code If-Match} header does not name the record's current version. */
+final class PreconditionFailed extends ProblemException {
+
+    PreconditionFailed() {
+        super("problem.precondition-failed");
+    }
+
+    @Override
+    public String type() {
+        return "precondition-failed";
+    }
+
+    @Override
+    public HttpStatus status() {
+        return HttpStatus.PRECONDITION_FAILED;
+    }
+}

@@ -1,0 +1,37 @@
+package org.hito.command;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.form.FormValue;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.ControllerAdvice;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.servlet.ModelAndView;
+
+/** Rolls back the submit of a stale hand-written form and shows the conflict page. */
+final class StaleEdit extends RuntimeException {
+
+    /**
+     * @param typed the user's own changes
+     * @param input the merged parameters, which the page's button sends to the same path again
+     */
+    public record Page(
+            EditConflict conflict, List<FormValue> typed, Map<String, List<String>> input, String path, String back) {}
+
+    private final transient Page page;
+
+    StaleEdit(Page page) {
+        this.page = page;
+    }
+
+    @ControllerAdvice
+    @Order(0)
+    static class Handler {
+
+        @ExceptionHandler
+        ModelAndView show(StaleEdit stale) {
+            return new ModelAndView("form/stale-edit", Map.of("stale", stale.page), HttpStatus.CONFLICT);
+        }
+    }
+}
