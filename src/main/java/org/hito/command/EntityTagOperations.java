@@ -6,9 +6,9 @@ import io.swagger.v3.oas.models.PathItem;
 import io.swagger.v3.oas.models.headers.Header;
 import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.parameters.HeaderParameter;
+import io.swagger.v3.oas.models.responses.ApiResponse;
 import java.util.Objects;
 import java.util.Set;
-import org.hito.platform.web.ApiConventions;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.http.HttpHeaders;
@@ -56,7 +56,7 @@ class EntityTagOperations implements GlobalOpenApiCustomizer {
                 .required(false)
                 .description("The ETag from `GET " + source + "` or from the last write. Nothing is stored if the record has changed since.")
                 .schema(new StringSchema()));
-        write.getResponses().addApiResponse("412", ApiConventions.error("The record has changed since its ETag was read"));
+        write.getResponses().addApiResponse("412", new ApiResponse().description("The record has changed since its ETag was read").content(Objects.requireNonNull(write.getResponses().get("409")).getContent()));
         addTag(write);
     }
 

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.attoparser.dom.Element;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
 import org.springframework.web.util.HtmlUtils;
 
 /** A form as it stands on a page, filled in and sent as HTML says. */
@@ -105,6 +107,13 @@ final class PlainForm {
                 .filter(it -> it.name().equals(name) && it.isBox())
                 .forEach(it -> it.on = it.value.equals(value));
         return this;
+    }
+
+    /** What a browser would send, without files and buttons. */
+    MultiValueMap<String, String> parameters() {
+        MultiValueMap<String, String> parameters = new LinkedMultiValueMap<>();
+        fields.stream().filter(it -> it.on && !it.type.equals("file")).forEach(it -> parameters.add(it.name(), it.value));
+        return parameters;
     }
 
     PlainForm tickAll() {

@@ -32,7 +32,7 @@ import org.springframework.web.util.HtmlUtils;
  */
 final class PlainVisitor {
 
-    private static final DOMMarkupParser PARSER = new DOMMarkupParser(ParseConfiguration.htmlConfiguration());
+    static final DOMMarkupParser PARSER = new DOMMarkupParser(ParseConfiguration.htmlConfiguration());
 
     private final HttpClient http;
     private final URI base;

@@ -27,6 +27,7 @@ import javax.imageio.ImageIO;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.WorkingDays;
+import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
@@ -117,14 +118,15 @@ class CommunityWebIT {
 
     @Test
     void everyButtonSavesAllThatWasTypedAndLeavesAloneWhatSomebodyElseDecidedSince() throws Exception {
+        String opened = Answer.of(mvc, 200, get(PAGE).with(as.visitor(admin)))
+                .replaceFirst("(?s).*name=\"_version\" value=\"([^\"]*)\".*", "$1");
         set(CommunityProfile.TERRITORY, "Quindío").andExpect(status().isOk());
 
         var page = multipart(PAGE)
                 .file(new MockMultipartFile("picture", picture(Color.BLUE).getBytes()))
                 .param(CommunityProfile.TERRITORY, "")
-                .param("was-" + CommunityProfile.TERRITORY, "")
                 .param("MACRO_AMOUNT", "500 millones")
-                .param("was-MACRO_AMOUNT", "1.000.000.000");
+                .param("_version", opened);
         mvc.perform(page.with(as.visitor(admin)).with(csrf())).andExpect(redirectedUrl(PAGE));
 
         mvc.perform(get(PAGE).with(as.visitor(admin)))

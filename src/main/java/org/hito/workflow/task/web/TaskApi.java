@@ -3,6 +3,7 @@ package org.hito.workflow.task.web;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.ETagSource;
 import org.hito.command.NotACommand;
 import org.hito.command.SentForm;
 import org.hito.platform.Ids;
@@ -89,7 +90,7 @@ class TaskApi {
     @GetMapping("/api/tasks/{id}/form")
     @Operation(summary = "Get the schema and initial values of a task's form")
     FormView form(@PathVariable String id) {
-        return FormView.of(handle.form(id));
+        return FormView.of(handle.taggedForm(id));
     }
 
     @GetMapping("/api/tasks/{id}/context")
@@ -116,6 +117,7 @@ class TaskApi {
     }
 
     @PutMapping("/api/tasks/{id}/draft")
+    @ETagSource("/api/tasks/{id}/form")
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     @ResponseStatus(HttpStatus.NO_CONTENT)
     @Operation(summary = "Save a draft of a task's form")
