@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Edit;
+import org.hito.council.round.CouncilScene;
 import org.hito.creation.phase.CreationScene;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
@@ -38,10 +39,13 @@ class StaleFormsTest {
     @Autowired
     Commands commands;
 
+    @Autowired
+    CouncilScene councils;
+
     @Test
     void aStaleFormShowsTheOtherChangeAndSavesBothOnTheSecondTry() throws Exception {
-        UUID ana = community.person("Ana", "DIRECTOR");
-        UUID luis = community.person("Luis", "DIRECTOR");
+        UUID ana = community.person("ana", "DIRECTOR");
+        UUID luis = community.person("luis", "DIRECTOR");
         String path = actorForm(ana);
         String name = UUID.randomUUID().toString();
         PlainForm mine = open(ana, path).fill("name", "");
@@ -53,7 +57,7 @@ class StaleFormsTest {
         press(302, ana, mine, "draft");
         String conflict = submit(409, ana, open(ana, path));
 
-        assertThat(conflict).contains("Última edición: Luis", ">Pereira<").doesNotContain("Usted también cambió");
+        assertThat(conflict).contains("Última edición: luis", ">Pereira<").doesNotContain("Usted también cambió");
         assertThat(values(open(luis, path))).doesNotContainValue(name);
         submit(302, ana, form(conflict, path));
         assertThat(values(open(luis, path))).containsEntry("name", name).containsEntry("municipality", "Pereira");
@@ -61,7 +65,7 @@ class StaleFormsTest {
 
     @Test
     void aFieldThatBothChangedKeepsTheUsersValueAndAPostWithoutVersionOverwrites() throws Exception {
-        UUID ana = community.person("Ana", "DIRECTOR");
+        UUID ana = community.person("ana", "DIRECTOR");
         String path = actorForm(ana);
         PlainForm mine = open(ana, path).fill("municipality", "Armenia");
         submit(302, ana, open(ana, path).fill("municipality", "Pereira"));
@@ -76,16 +80,16 @@ class StaleFormsTest {
 
     @Test
     void aHandWrittenFormMergesTextAndCheckboxes() throws Exception {
-        UUID ana = community.person("Ana", "ADMINISTRATOR");
-        UUID luis = community.person("Luis", "ADMINISTRATOR");
-        String path = "/people/" + community.person("Marta", "DIRECTOR");
+        UUID ana = community.person("ana", "ADMINISTRATOR");
+        UUID luis = community.person("luis", "ADMINISTRATOR");
+        String path = "/people/" + community.person("marta", "DIRECTOR");
         PlainForm mine = open(ana, path).fill("displayName", "Marta Ruiz");
         submit(302, luis, open(luis, path).choose("roles", "SECRETARY").choose("enabled", "false"));
 
         String conflict = submit(409, ana, mine);
 
-        assertThat(conflict).contains("Última edición: Luis", ">Marta Ruiz<");
-        assertThat(values(open(ana, path))).containsEntry("displayName", "Marta");
+        assertThat(conflict).contains("Última edición: luis", ">Marta Ruiz<");
+        assertThat(values(open(ana, path))).containsEntry("displayName", "marta");
         submit(302, ana, form(conflict, path));
         assertThat(values(open(ana, path)))
                 .containsEntry("displayName", "Marta Ruiz")
@@ -107,6 +111,24 @@ class StaleFormsTest {
     }
 
     @Test
+    void councilFormsConflictOnlyAfterAChange() throws Exception {
+        CouncilScene.Before council = councils.council(3);
+        String body = "/bodies/" + council.body();
+        conflictsOnce(council.admin(), body, "/rule", "workingDaysOpen", "12", "13");
+        conflictsOnce(council.admin(), body, "/seats/" + council.seats().get(2) + "/holder", "person",
+                "one-" + community.person("one", null), "other-" + community.person("other", null));
+        conflictsOnce(council.chair(), "/rounds/" + councils.last(council).id(), "/deadline", "time", "08:00", "09:00");
+
+        councils.strategic(council, "Prioridades del año");
+        PlainForm convene = open(council.chair(), body + "/sessions/new");
+        submit(302, council.chair(), convene.fill("minutes", "90").fill("place", "Sala 1").choose("mode", "MIXED"));
+        String sessions = Answer.of(mvc, 200, get("/api/sessions?body=" + council.body()).with(as.person(council.chair())));
+        String session = "/sessions/" + JsonPath.read(sessions, "$.items[0].id");
+        conflictsOnce(council.chair(), session, "/move", "place", "Sala 2", "Sala 3");
+        conflictsOnce(council.chair(), session + "/agenda", "", "presenter-1", "Ana", "Luis");
+    }
+
+    @Test
     void commandsThatEditARecordDeclareIt() {
         assertThat(commands.all())
                 .filteredOn(it -> it.page() != null && !(it.command() instanceof Edit))
@@ -114,6 +136,16 @@ class StaleFormsTest {
                 .filteredOn(it -> it.matches("(Change|Correct|Edit|Replace|Update)[A-Z].*"))
                 .as("these add a record, show no stored value, or are checked by the settings page")
                 .containsExactlyInAnyOrder("ChangeBaseline", "CorrectMinutes", "ChangeOwnPassword", "ChangeCommunitySetting");
+    }
+
+    private void conflictsOnce(UUID user, String page, String suffix, String field, String first, String second) throws Exception {
+        String opened = Answer.of(mvc, 200, get(page).with(as.visitor(user)));
+        submit(302, user, form(opened, page + suffix).fill(field, first));
+
+        String conflict = submit(409, user, form(opened, page + suffix).fill(field, second));
+
+        assertThat(conflict).as(field).contains("Última edición", "Usted también cambió");
+        submit(302, user, form(conflict, page + suffix));
     }
 
     private String actorForm(UUID user) {
@@ -139,7 +171,7 @@ class StaleFormsTest {
         return PlainVisitor.all(PlainVisitor.PARSER.parse(page), "form")
                 .filter(it -> action.equals(it.getAttributeValue("action")))
                 .map(PlainForm::new)
-                .findFirst()
+                .reduce((first, last) -> last)
                 .orElseThrow();
     }
 
