@@ -295,7 +295,7 @@ public class StartFormPage {
     private String merged(Around around, StaleForm.Merge merge, Model model) {
         Handed current = merge.current();
         FormVersion version = version(current);
-        drafts.keep(current, merge.data(), version);
+        Idempotency.prepare(() -> drafts.keep(current, merge.data(), version));
         model.addAttribute(VERSION, version);
         model.addAttribute("conflict", browser.conflict(merge, around.initiative(), LocaleContextHolder.getLocale()));
         return show(around, current, merge.data(), drafts.find(current), List.of(), model);
