@@ -95,6 +95,6 @@ public record ExternalStep(
 
     /** Scripts, lists and maps count as empty, which the check rejects. */
     private static String valueOf(ModelElementInstance parameter) {
-        return parameter.getDomElement().getChildElements().isEmpty() ? parameter.getTextContent() : "";
+        return parameter.getDomElement().getChildElements().isEmpty() ? parameter.getTextContent().strip() : "";
     }
 }

@@ -35,6 +35,7 @@ class KeptTablesTest {
             "council_sealed_vote",
             "council_vote_asked",
             "demo_part",
+            "engine_external_attempt",
             "engine_incident",
             "flyway_schema_history",
             "inbox_audience",

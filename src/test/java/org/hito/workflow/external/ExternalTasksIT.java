@@ -96,6 +96,9 @@ class ExternalTasksIT extends ReleaseTestBase {
         }
         assertThat(String.valueOf(completion(stages.get(0))))
                 .contains("CC-" + creation.initiative(stages.get(0)).reference(), account.toString());
+        Stage funded = stages.get(0);
+        assertThat(read(funded, "/initiatives/" + funded.initiative() + "/history/" + completion(funded).seq()))
+                .contains("Un sistema externo completó", "CC-");
         assertThat(historyCheck.of(stages.stream().map(it -> it.initiative().toString()).toList(), List.of())).isEmpty();
     }
 
