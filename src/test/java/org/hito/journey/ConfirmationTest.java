@@ -83,17 +83,16 @@ class ConfirmationTest extends ProjectJourney {
         assertThat(page("director", indicator)).contains("7,25");
     }
 
-    /** Sends what the button of the confirmation page sends. */
+    /** Sends what a double click on the button of the confirmation page sends. */
     private void confirm(String path, String page) {
         int start = page.indexOf("id=\"confirmation\"");
         String form = page.substring(start, page.indexOf("</form>", start));
         assertThat(form).contains("action=\"" + path + "\"", "name=\"_csrf\"", "name=\"_confirmed\" value=\"true\"");
-        submitPage(
-                302,
-                path,
-                HIDDEN.matcher(form)
+        String[] fields = HIDDEN.matcher(form)
                         .results()
                         .flatMap(it -> Stream.of(it.group(1), HtmlUtils.htmlUnescape(it.group(2))))
-                        .toArray(String[]::new));
+                        .toArray(String[]::new);
+        submitPage(302, path, fields);
+        submitPage(302, path, fields);
     }
 }

@@ -35,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -136,13 +137,7 @@ class IdempotencyTest {
         try (Connection blocker = blockKeys()) {
             FutureTask<String> cut = start(503, comment("Hola"));
             awaitBlocked(1);
-            jdbc.sql(
-                            """
-                            SELECT pg_terminate_backend(pid) FROM pg_locks JOIN pg_stat_activity USING (pid)
-                            WHERE datname = current_database() AND relation = 'idempotency_key'::regclass AND NOT granted
-                            """)
-                    .query(Boolean.class)
-                    .single();
+            cutBlockedConnection();
             cut.get();
             blocker.rollback();
         }
@@ -150,6 +145,43 @@ class IdempotencyTest {
 
         assertThat(isReplay(comment("Hola"))).isFalse();
         assertThat(comments()).isOne();
+    }
+
+    @Test
+    void aConnectionThatIsCutAfterTheCommitLeavesTheStatusAndTheId() throws Exception {
+        FutureTask<String> first;
+        FutureTask<Connection> afterCommit = new FutureTask<>(this::blockKeys);
+        try (Connection blocker = blockKeys()) {
+            first = start(201, comment("Hola"));
+            awaitBlocked(1);
+            new Thread(afterCommit).start();
+            awaitBlocked(2);
+            blocker.rollback();
+        }
+        try (Connection blocker = afterCommit.get()) {
+            awaitBlocked(1);
+            cutBlockedConnection();
+            first.get();
+            blocker.rollback();
+        }
+
+        assertThat(Answer.of(mvc, 201, comment("Hola")))
+                .isEqualTo("{\"id\":\"%s\"}", JsonPath.<String>read(first.get(), "$.id"));
+        assertThat(comments()).isOne();
+    }
+
+    @Test
+    void keysOfReleasedTaskCompletionsAreMigrated() throws Exception {
+        String migration = new ClassPathResource("db/migration/V1430__platform_idempotency_keys.sql")
+                .getContentAsString(StandardCharsets.UTF_8);
+        jdbc.sql("WITH inbox_completion (person, key, task) AS (VALUES (?::uuid, ?, ?)) "
+                        + migration.substring(migration.indexOf("INSERT"), migration.indexOf("DROP")))
+                .params(stage.director(), key, task)
+                .update();
+
+        assertThat(Answer.of(mvc, 200, keyed("/api/tasks/" + task + "/complete").with(director), "{\"data\":{}}"))
+                .isEqualTo("{\"completed\":true}");
+        Answer.of(mvc, 409, keyed("/api/tasks/other/complete").with(director), "{\"data\":{}}");
     }
 
     @Test
@@ -323,6 +355,16 @@ class IdempotencyTest {
             lock.execute("LOCK TABLE idempotency_key IN EXCLUSIVE MODE");
         }
         return connection;
+    }
+
+    private void cutBlockedConnection() {
+        jdbc.sql(
+                        """
+                        SELECT pg_terminate_backend(pid) FROM pg_locks JOIN pg_stat_activity USING (pid)
+                        WHERE datname = current_database() AND relation = 'idempotency_key'::regclass AND NOT granted
+                        """)
+                .query(Boolean.class)
+                .single();
     }
 
     private void awaitBlocked(int count) {
