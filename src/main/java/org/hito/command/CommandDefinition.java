@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.hito.platform.ReadOnce;
+import org.hito.platform.idempotency.Idempotency;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ResolvableType;
@@ -122,6 +123,12 @@ public record CommandDefinition<S, R>(
     @Nullable
     Object state(S subject) {
         return ((Versioned<S>) command).state(subject);
+    }
+
+    /** Lets the outline of the API response commit with the effect, for retries. Returns the result. */
+    public R announce(R result) {
+        Idempotency.willRespond(route.status(), command.location(result), result);
+        return result;
     }
 
     /** The page to return to, without a notice. */
