@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** Reads the rows of a live table that the current user may see, in the order of their key. */
 @Component
@@ -50,8 +51,9 @@ public class TableReader {
     private final KnownDifferences differences;
     private final PublicUrl publicUrl;
     private final MessageSource texts;
+    private final TransactionTemplate transaction;
 
-    TableReader(JdbcClient jdbc, InitiativeAccess access, People people, CommunityCalendar calendar, KnownDifferences differences, PublicUrl publicUrl, MessageSource texts) {
+    TableReader(JdbcClient jdbc, InitiativeAccess access, People people, CommunityCalendar calendar, KnownDifferences differences, PublicUrl publicUrl, MessageSource texts, TransactionTemplate transaction) {
         this.jdbc = jdbc;
         this.access = access;
         this.people = people;
@@ -59,6 +61,7 @@ public class TableReader {
         this.differences = differences;
         this.publicUrl = publicUrl;
         this.texts = texts;
+        this.transaction = transaction;
     }
 
     /** A part of a file. Neither a database connection nor earlier rows are kept between two calls. */
@@ -87,16 +90,29 @@ public class TableReader {
                         cursor == null ? "true" : table.key() + " > " + scope.parameter(key(table, cursor)),
                         table.key(),
                         limit + 1);
-        List<Map<String, @Nullable Object>> rows = scope.applyTo(access.bind(jdbc.sql(sql)))
+        var query = scope.applyTo(access.bind(jdbc.sql(sql)))
                 .param("initiative", initiative)
                 .param("today", calendar.today())
                 .param("zone", calendar.zone().getId())
-                .query((row, n) -> selected(row, columns))
-                .list();
+                .query((row, n) -> selected(row, columns));
+        List<Map<String, @Nullable Object>> rows = cursor == null ? query.list() : inIndexOrder(query);
         PageOf<Map<String, @Nullable Object>> page = PageOf.cut(rows, limit, it -> Cursor.of(RowBatch.id(it)));
         new RowBatch(page.items(), texts).compute(columns);
         addLinksAndWarnings(page.items());
         return page;
+    }
+
+    /**
+     * PostgreSQL underestimates how many rows pass a read rule, and would sort the whole rest of the table for each batch. Disabling sorts
+     * inflates the cost of unavoidable ones, which must not trigger JIT compilation.
+     */
+    private <T> List<T> inIndexOrder(JdbcClient.MappedQuerySpec<T> query) {
+        return Objects.requireNonNull(transaction.execute(status -> {
+            jdbc.sql("SELECT set_config('enable_sort', 'off', true), set_config('jit', 'off', true)")
+                    .query()
+                    .singleRow();
+            return query.list();
+        }));
     }
 
     private static Object key(LiveTable table, Cursor cursor) {
