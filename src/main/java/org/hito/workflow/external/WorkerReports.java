@@ -113,7 +113,7 @@ class WorkerReports {
     private void finish(ExternalTaskRow task, @Nullable String errorCode, Map<String, TypedVariable> sent, TrailEntry entry) {
         WorkerResults results =
                 WorkerResults.of(sent, answers.variables(task.definition()), task.element(), errorCode == null, calendar.zone());
-        trail.record(entry.with("workerResults", results.values()).with("ignoredVariables", results.ignored()));
+        trail.record(entry.with("workerResults", results.lines()).with("ignoredVariables", results.ignored()));
         processes.finishExternalTask(task.id(), Objects.requireNonNull(task.workerId()), errorCode, results.values());
         table.deleteFinishedAttempts();
     }

@@ -58,6 +58,11 @@ record WorkerResults(Map<String, @Nullable Object> values, List<String> ignored)
         return new WorkerResults(values, ignored);
     }
 
+    /** The results as texts, because the history shows the team no field without a label. */
+    List<String> lines() {
+        return values.entrySet().stream().map(it -> it.getKey() + " = " + it.getValue()).toList();
+    }
+
     private static boolean fits(Kind kind, TypedVariable variable, @Nullable Object value) {
         return switch (kind) {
             case BOOLEAN -> value instanceof Boolean;
