@@ -11,6 +11,7 @@ import org.hito.command.Commands;
 import org.hito.command.Edit;
 import org.hito.council.round.CouncilScene;
 import org.hito.creation.phase.CreationScene;
+import org.hito.identity.People;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
@@ -38,6 +39,9 @@ class StaleFormsTest {
 
     @Autowired
     Commands commands;
+
+    @Autowired
+    People people;
 
     @Autowired
     CouncilScene councils;
@@ -120,7 +124,8 @@ class StaleFormsTest {
         conflictsOnce(council.chair(), "/rounds/" + councils.last(council).id(), "/deadline", "time", "08:00", "09:00");
 
         councils.strategic(council, "Prioridades del año");
-        PlainForm convene = open(council.chair(), body + "/sessions/new");
+        String secretary = people.find(councils.secretary(council)).orElseThrow().username();
+        PlainForm convene = open(council.chair(), body + "/sessions/new").fill("secretary", secretary);
         submit(302, council.chair(), convene.fill("minutes", "90").fill("place", "Sala 1").choose("mode", "MIXED"));
         String sessions = Answer.of(mvc, 200, get("/api/sessions?body=" + council.body()).with(as.person(council.chair())));
         String session = "/sessions/" + JsonPath.read(sessions, "$.items[0].id");
