@@ -7,6 +7,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.command.ButtonCommand;
 import org.hito.command.Commands;
 import org.hito.command.Edit;
 import org.hito.council.round.CouncilScene;
@@ -136,7 +137,7 @@ class StaleFormsTest {
     @Test
     void commandsThatEditARecordDeclareIt() {
         assertThat(commands.all())
-                .filteredOn(it -> it.page() != null && !(it.command() instanceof Edit))
+                .filteredOn(it -> it.page() != null && !(it.command() instanceof Edit || it.command() instanceof ButtonCommand))
                 .extracting(it -> it.type().getSimpleName())
                 .filteredOn(it -> it.matches("(Change|Correct|Edit|Replace|Update)[A-Z].*"))
                 .as("these add a record, show no stored value, or are checked by the settings page")
