@@ -45,7 +45,9 @@ public class PeopleDirectory {
             FROM person p CROSS JOIN LATERAL (SELECT ' ' || regexp_replace(%s, '[^[:alnum:]]+', ' ', 'g') || ' ' AS names) n
             WHERE n.names LIKE ALL (:parts)
             """
-                    .formatted(SearchWords.plainSql("p.display_name"));
+                    .formatted(SearchWords.plainSql("CASE WHEN p.service THEN p.username || ' ' ELSE '' END || p.display_name"));
+
+    private static final String SEARCHED = SearchWords.plainSql("concat_ws(' ', p.display_name, p.username, p.email)");
 
     private static final Pattern NO_WORD = Pattern.compile("[^\\p{L}\\p{N}]+");
 
@@ -86,7 +88,8 @@ public class PeopleDirectory {
             boolean hasPassword,
             boolean hasAccountElsewhere,
             Instant createdAt,
-            FirmNames.@Nullable Firm firm) {
+            FirmNames.@Nullable Firm firm,
+            boolean serviceAccount) {
 
         /** The word that texts about it begin with. */
         public String access() {
@@ -98,7 +101,7 @@ public class PeopleDirectory {
 
         /** Whether nothing of it can be changed any more. */
         public boolean erased() {
-            return new PersonView(id, username, displayName, roles, enabled, firm == null ? null : firm.id(), false).erased();
+            return new PersonView(id, username, displayName, roles, enabled, firm == null ? null : firm.id(), serviceAccount).erased();
         }
 
         private Listed named(Map<UUID, String> names) {
@@ -115,7 +118,7 @@ public class PeopleDirectory {
                             hasPassword,
                             hasAccountElsewhere,
                             createdAt,
-                            new FirmNames.Firm(firm.id(), names.getOrDefault(firm.id(), "")));
+                            new FirmNames.Firm(firm.id(), names.getOrDefault(firm.id(), "")), serviceAccount);
         }
     }
 
@@ -131,7 +134,7 @@ public class PeopleDirectory {
         Cursor cursor = Cursor.parse(after, 2);
         List<Row> rows = jdbc.sql(
                         COLUMNS + " WHERE NOT p.service AND "
-                                + SearchWords.plainSql("concat_ws(' ', p.display_name, p.username, p.email)")
+                                + SEARCHED
                                 + """
                          LIKE ALL (:words)
                           AND (:role::text IS NULL OR EXISTS (SELECT 1 FROM person_role r WHERE r.person = p.id AND r.role = :role))
@@ -148,6 +151,16 @@ public class PeopleDirectory {
         return PageOf.cut(rows, limit, it -> Cursor.of(it.sortKey, it.person.id))
                 .map(Row::person)
                 .with(this::named);
+    }
+
+    /** The people and service accounts whose name, user name or email address contains the text. */
+    public List<UUID> matching(String text, int limit) {
+        requireReader();
+        return jdbc.sql("SELECT p.id FROM person p WHERE " + SEARCHED + " LIKE ALL (:words) ORDER BY lower(p.display_name), p.id LIMIT :limit")
+                .param("words", SearchWords.all(text))
+                .param("limit", limit)
+                .query((row, n) -> row.getObject("id", UUID.class))
+                .list();
     }
 
     /**
@@ -224,7 +237,7 @@ public class PeopleDirectory {
     }
 
     /** Only administrators and auditors read about other accounts. */
-    public void requireReader() {
+    void requireReader() {
         PersonView user = users.current();
         if (!user.has(Role.AUDITOR) && !user.has(Role.ADMINISTRATOR)) {
             throw new NotAllowed("problem.administrators-only");
@@ -244,6 +257,7 @@ public class PeopleDirectory {
                 row.getBoolean("has_password"),
                 row.getBoolean("has_account_elsewhere"),
                 row.getObject("created_at", OffsetDateTime.class).toInstant(),
-                firm == null ? null : new FirmNames.Firm(firm, ""));
+                firm == null ? null : new FirmNames.Firm(firm, ""),
+                row.getBoolean("service"));
     }
 }

@@ -77,6 +77,12 @@ class PeopleQueries {
                 .list();
     }
 
+    List<PersonView> serviceAccounts() {
+        return select("WHERE p.service ORDER BY p.enabled DESC, lower(p.display_name), p.id")
+                .query(PeopleQueries::view)
+                .list();
+    }
+
     List<PersonView> enabledWith(Role role) {
         return select(
                         """

@@ -124,6 +124,11 @@ public class PeopleRegister {
         Person person = people.findById(id)
                 .orElseThrow(() -> new NotFound("problem.person-not-found"))
                 .orRefuse();
+        change(person, asked);
+    }
+
+    void change(Person person, Change asked) {
+        UUID id = person.id;
         PersonRules.Check check = rules.check();
         changeData(person, asked, check);
         Set<Role> before = person.roles();

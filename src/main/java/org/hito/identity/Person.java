@@ -82,9 +82,7 @@ class Person {
 
     /** Rejects changes to an erased person, and changes to a service account by the commands for people. */
     Person orRefuse() {
-        if (service) {
-            throw new StateMoved("problem.service-account-is-no-person");
-        }
+        view().human().require();
         if (view().erased()) {
             throw new StateMoved("problem.person-erased");
         }

@@ -33,6 +33,8 @@ import org.springframework.stereotype.Component;
 @Component
 class PersonRecords implements RecordDeclaration, EarlierFacts {
 
+    static final String SERVICE_CREATED = "identity.service-account-created";
+
     private static final String PERSON = "person";
     private static final String NAME = "name";
     private static final String USERNAME = "username";
@@ -49,6 +51,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
 
     /** Those by which somebody gets a name; others only repeat what the table said by then. */
     private static final Set<String> NAMED = Set.of(
+            SERVICE_CREATED,
             "identity.person-added",
             "identity.first-administrator-made",
             "identity.person-came",
@@ -58,6 +61,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
             ERASED);
 
     private static final Set<String> OPENED = Set.of(
+            SERVICE_CREATED,
             "identity.person-added",
             "identity.first-administrator-made",
             "identity.person-came",
@@ -100,6 +104,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                                         scope -> String.valueOf(people.current().has(Role.ADMINISTRATOR))))
                         .parts("person_role", "person_access")
                         .events(
+                                SERVICE_CREATED,
                                 "identity.firm-account-changed",
                                 "identity.firm-account-opened",
                                 "identity.first-administrator-made",
@@ -200,12 +205,16 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                         ACCOUNT,
                         OPENED,
                         List.of(PERSON),
-                        List.of(USERNAME),
+                        List.of(USERNAME, "serviceAccount"),
                         Match.LAST,
                         rows.of(
                                 "/people/{id}",
                                 PERSON,
-                                "SELECT id AS person, nullif(username, 'erased-' || left(id::text, 8)) AS username FROM person"),
+                                """
+                                SELECT id AS person, nullif(username, 'erased-' || left(id::text, 8)) AS username,
+                                  nullif(service, false) AS "serviceAccount"
+                                FROM person
+                                """),
                         (event, username) ->
                                 event.equals(ERASED) ? NOTHING : ErasedWords.areMarkedIn(username) ? UNTOLD : username)
                 .since(USERNAME);
@@ -246,7 +255,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
     }
 
     private Optional<Summary> summary(String page) {
-        if (page.equals(ALL)) {
+        if (page.equals(ALL) || page.startsWith("/service-accounts/")) {
             return Optional.of(new Summary(AuditStream.SYSTEM, Set.of(ROLE, PERSON, ACCOUNT)));
         }
         return ONE.thing(page)

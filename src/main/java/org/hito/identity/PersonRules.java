@@ -40,13 +40,22 @@ public class PersonRules {
         }
 
         public Check displayName(String name) {
+            return name("displayName", name);
+        }
+
+        /** The name of a token or a service account. */
+        Check name(String name) {
+            return name("name", name);
+        }
+
+        private Check name(String field, String name) {
             if (name.isBlank()) {
-                return refuse("displayName", "required");
+                return refuse(field, "required");
             }
             if (name.length() > LONGEST_NAME) {
-                return refuse("displayName", "maxLength", LONGEST_NAME);
+                return refuse(field, "maxLength", LONGEST_NAME);
             }
-            return UnseenCharacters.inLine(name) ? refuse("displayName", "pattern") : this;
+            return UnseenCharacters.inLine(name) ? refuse(field, "pattern") : this;
         }
 
         public Check email(@Nullable String email) {

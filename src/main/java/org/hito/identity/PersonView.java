@@ -2,6 +2,8 @@ package org.hito.identity;
 
 import java.util.Set;
 import java.util.UUID;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,11 @@ public record PersonView(
 
     public boolean has(Role role) {
         return roles.contains(role);
+    }
+
+    /** Denied for a service account. */
+    public Permission human() {
+        return Permission.granted().unless(service, () -> new NotAllowed("problem.service-account-is-no-person"));
     }
 
     /** Whether the data were erased: then the account is closed for good, or what the person did would be told of somebody else. */

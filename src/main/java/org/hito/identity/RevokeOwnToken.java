@@ -9,6 +9,8 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.springframework.http.HttpStatus;
 
 /** Revokes one of the current user's API tokens. */
@@ -21,6 +23,7 @@ import org.springframework.http.HttpStatus;
         status = HttpStatus.NO_CONTENT,
         notice = "identity.token.revoked")
 @OpenToFirms
+@ApiTag(ApiSubject.TOKENS)
 @Irreversible("confirm.revoke-token")
 public class RevokeOwnToken implements ButtonCommand<UUID, None>, SubjectLoader<UUID> {
 
@@ -39,7 +42,7 @@ public class RevokeOwnToken implements ButtonCommand<UUID, None>, SubjectLoader<
 
     @Override
     public String page(UUID token) {
-        return "/me";
+        return "/me/tokens";
     }
 
     /** Another person's token is not found. */

@@ -1,5 +1,6 @@
 package org.hito.identity;
 
+import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
@@ -8,22 +9,26 @@ import org.hito.command.None;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.platform.Permission;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.springframework.http.HttpStatus;
 
 /** Revokes another person's API token. */
 @CommandRoute(
         name = "revoke-person-token",
-        summary = "Revoke a person's token",
+        summary = "Revoke a token of a person or a service account",
         page = "/people/{id:uuid}/tokens/{token:uuid}/revoke",
         api = "DELETE /api/people/{id:uuid}/tokens/{token:uuid}",
         operation = "people_revoke",
         status = HttpStatus.NO_CONTENT,
         notice = "identity.token.revoked")
+@ApiTag(ApiSubject.TOKENS)
 @Irreversible("confirm.revoke-token")
 public class RevokePersonToken
         implements ButtonCommand<RevokePersonToken.Token, None>, SubjectLoader<RevokePersonToken.Token> {
 
-    public record Token(UUID person, UUID id) {}
+    /** @param back the page that offered the command */
+    public record Token(UUID person, UUID id, String back) {}
 
     private final Tokens tokens;
     private final People people;
@@ -35,12 +40,18 @@ public class RevokePersonToken
 
     @Override
     public Token find(Target target) {
-        return new Token(target.id("problem.person-not-found"), target.id("token", "problem.token-not-found"));
+        UUID person = target.id("problem.person-not-found");
+        String back = switch (Objects.toString(target.parameter("from"), "")) {
+            case "list" -> "/tokens";
+            case "service" -> "/service-accounts/" + person;
+            default -> "/people/" + person;
+        };
+        return new Token(person, target.id("token", "problem.token-not-found"), back);
     }
 
     @Override
     public String page(Token token) {
-        return "/people/" + token.person;
+        return token.back;
     }
 
     @Override

@@ -21,7 +21,6 @@ import org.springframework.stereotype.Component;
 @Component
 public class TokenPolicy {
 
-    private static final int MAX_NAME = 80;
     private static final int MAX_TOPICS = 50;
     private static final int MAX_TOPIC = 255;
 
@@ -40,14 +39,13 @@ public class TokenPolicy {
     }
 
     /** What a page offers for a new token. */
-    public record Options(List<TokenScope> scopes, LocalDate firstDay, LocalDate usualDay, LocalDate lastDay) {}
+    public record Options(List<TokenScope> scopes, LocalDate usualDay, LocalDate lastDay) {}
 
     public Options options(PersonView owner) {
         LocalDate usual = calendar.dayOf(clock.instant().plus(settings.tokenLifetime()));
         LocalDate last = calendar.dayOf(clock.instant().plus(settings.tokenMaxLifetime())).minusDays(1);
         return new Options(
                 Stream.of(TokenScope.values()).filter(it -> it.permission(owner).isGranted()).toList(),
-                calendar.today(),
                 usual.isAfter(last) ? last : usual,
                 last);
     }
@@ -57,8 +55,8 @@ public class TokenPolicy {
         PersonView owner = request.serviceAccount() == null ? issuer : serviceAccount(issuer, request.serviceAccount());
         PersonRules.Check check = rules.check();
         String name = request.name();
-        if (name != null && !isLine(name, MAX_NAME)) {
-            check.refuse("name", name.isBlank() ? "required" : "pattern", MAX_NAME);
+        if (name != null) {
+            check.name(name);
         }
         TokenScope scope = scope(request.scope(), check);
         Instant expiresAt = expiry(request.expiresAt(), check);
@@ -116,13 +114,13 @@ public class TokenPolicy {
         List<String> topics = sent.stream().map(it -> Objects.toString(it, "").strip()).distinct().toList();
         if (scope != TokenScope.WORKER) {
             check.refuse("topics", "hidden");
-        } else if (topics.isEmpty() || topics.size() > MAX_TOPICS || !topics.stream().allMatch(it -> isLine(it, MAX_TOPIC))) {
+        } else if (topics.isEmpty() || topics.size() > MAX_TOPICS || !topics.stream().allMatch(TokenPolicy::isTopic)) {
             check.refuse("topics", "pattern", MAX_TOPICS, MAX_TOPIC);
         }
         return topics;
     }
 
-    private static boolean isLine(String text, int maxLength) {
-        return !text.isBlank() && text.length() <= maxLength && !UnseenCharacters.inLine(text);
+    private static boolean isTopic(String text) {
+        return !text.isBlank() && text.length() <= MAX_TOPIC && !UnseenCharacters.inLine(text);
     }
 }

@@ -34,7 +34,7 @@ class TokenRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of(NAME, "access_token")
                 .events(MADE, ISSUED, REVOKED)
-                .shownOn(page -> page.equals(PAGE) ? Optional.of(new Summary(AuditStream.SYSTEM, Set.of(NAME))) : Optional.empty())
+                .shownOn(page -> page.equals(PAGE) ? Optional.of(new Summary(Set.of(AuditStream.SYSTEM), Set.of(NAME), it -> true, false)) : Optional.empty())
                 // Tokens have no earlier versions.
                 .comparedBy(() -> PastMoment.read() == null ? List.of(comparison()) : List.of()));
     }

@@ -19,6 +19,7 @@ import org.hito.platform.PageOf;
 import org.hito.platform.Rows;
 import org.hito.platform.Secret;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -45,6 +46,7 @@ public class Tokens {
     private final Clock clock;
     private final Trail trail;
     private final CurrentActor currentActor;
+    private final ApplicationEventPublisher events;
 
     Tokens(
             JdbcClient jdbc,
@@ -53,7 +55,8 @@ public class Tokens {
             IdentitySettings settings,
             Clock clock,
             Trail trail,
-            CurrentActor currentActor) {
+            CurrentActor currentActor,
+            ApplicationEventPublisher events) {
         this.jdbc = jdbc;
         this.people = people;
         this.request = request;
@@ -61,6 +64,7 @@ public class Tokens {
         this.clock = clock;
         this.trail = trail;
         this.currentActor = currentActor;
+        this.events = events;
     }
 
     public record Made(UUID id, @Secret String token, Instant expiresAt) {}
@@ -74,7 +78,13 @@ public class Tokens {
             Instant createdAt,
             Instant expiresAt,
             @Nullable Instant lastUsedAt,
-            TokenOwner owner) {}
+            TokenOwner owner) {
+
+        /** The name, or the start of the id if the token has none. */
+        public String label() {
+            return name == null ? id.toString().substring(0, 8) : name;
+        }
+    }
 
     public record TokenOwner(UUID id, String name, boolean serviceAccount) {
 
@@ -83,6 +93,9 @@ public class Tokens {
             return (serviceAccount ? "/service-accounts/" : "/people/") + id;
         }
     }
+
+    /** Published when a token is revoked after {@link #claimExpiring} returned it. */
+    public record ExpiringTokenRevoked(UUID id) {}
 
     /** Creates an unnamed WRITE token with the default lifetime. */
     @Transactional
@@ -185,11 +198,7 @@ public class Tokens {
     }
 
     void revoke(UUID person, UUID token) {
-        int revoked = jdbc.sql("DELETE FROM access_token WHERE id = :id AND person = :person")
-                .param("id", token)
-                .param("person", person)
-                .update();
-        if (revoked == 0) {
+        if (delete("id = ? AND person = ?", token, person) == 0) {
             throw new NotFound("problem.token-not-found");
         }
         trail.record(entry(TokenRecords.REVOKED, token));
@@ -197,9 +206,17 @@ public class Tokens {
 
     /** All tokens of a person, where its password changes or it may come in no more. */
     void revokeAll(UUID person) {
-        jdbc.sql("DELETE FROM access_token WHERE person = :person")
-                .param("person", person)
-                .update();
+        delete("person = ?", person);
+    }
+
+    private int delete(String condition, Object... parameters) {
+        record Deleted(UUID id, boolean warned) {}
+        List<Deleted> deleted = jdbc.sql("DELETE FROM access_token WHERE " + condition + " RETURNING id, warned")
+                .params(parameters)
+                .query(Rows.of(Deleted.class))
+                .list();
+        deleted.stream().filter(Deleted::warned).forEach(it -> events.publishEvent(new ExpiringTokenRevoked(it.id)));
+        return deleted.size();
     }
 
     private void noteUse(TokenHolder holder) {

@@ -45,9 +45,10 @@ public class Team {
         this.past = past;
     }
 
+    /** The people on the team, without service accounts. */
     public List<Member> of(UUID initiative) {
         return ReadOnce.read(new TeamOf(initiative), () -> jdbc.sql(
-                        "SELECT initiative, person, role FROM initiative_member WHERE initiative = ? ORDER BY role, person")
+                        "SELECT initiative, person, role FROM initiative_member WHERE initiative = ? AND role <> 'SERVICE_ACCOUNT' ORDER BY role, person")
                 .param(initiative)
                 .query(Rows.of(Member.class))
                 .list());
@@ -58,7 +59,7 @@ public class Team {
     /** Of several initiatives at once. */
     public List<Member> of(Collection<UUID> initiatives) {
         return jdbc.sql(
-                        "SELECT initiative, person, role FROM initiative_member WHERE initiative = ANY (?) ORDER BY role, person")
+                        "SELECT initiative, person, role FROM initiative_member WHERE initiative = ANY (?) AND role <> 'SERVICE_ACCOUNT' ORDER BY role, person")
                 .param(initiatives.toArray(UUID[]::new))
                 .query(Rows.of(Member.class))
                 .list();

@@ -69,20 +69,24 @@ class TeamPlaces implements SeatsToFill {
 
     @Override
     public void give(UUID seat, UUID person) {
-        places().filter(it -> it.id().equals(seat)).findFirst().ifPresent(it -> {
-            team.add(it.initiative(), person, it.role(), clock.instant());
-            record("initiative.team-joined", it.initiative(), person, it.role());
-        });
+        places().filter(it -> it.id().equals(seat)).findFirst().ifPresent(it -> join(it.initiative(), person, it.role()));
     }
 
     @Override
     public void vacate(UUID person) {
         team.membershipsOf(person).stream()
                 .filter(it -> BESIDE.contains(it.role()))
-                .forEach(it -> {
-                    team.change(it.initiative(), person, it.role(), null, clock.instant());
-                    record("initiative.team-left", it.initiative(), person, it.role());
-                });
+                .forEach(it -> leave(it.initiative(), person, it.role()));
+    }
+
+    void join(UUID initiative, UUID person, TeamRole role) {
+        team.add(initiative, person, role, clock.instant());
+        record("initiative.team-joined", initiative, person, role);
+    }
+
+    void leave(UUID initiative, UUID person, TeamRole role) {
+        team.change(initiative, person, role, null, clock.instant());
+        record("initiative.team-left", initiative, person, role);
     }
 
     private void record(String event, UUID initiative, UUID person, TeamRole role) {

@@ -6,7 +6,9 @@ public enum TeamRole {
     /** The director while somebody stands in: reads everything, and has no tasks until the return. */
     DIRECTOR_AWAY,
     PROFESSIONAL,
-    SECRETARY;
+    SECRETARY,
+    /** Another system. It reads and records like a professional, but gets no tasks and is not listed with the team. */
+    SERVICE_ACCOUNT;
 
     public String modelName() {
         return name().toLowerCase(java.util.Locale.ROOT);

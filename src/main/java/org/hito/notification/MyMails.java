@@ -5,11 +5,14 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.identity.TokenGrant;
+import org.hito.identity.TokenScope;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** What the acting person was told by mail; in the demonstration, what everybody was. */
@@ -18,10 +21,21 @@ public class MyMails {
 
     private final MailTable mails;
     private final CurrentActor currentActor;
+    private final boolean demonstration;
 
-    MyMails(MailTable mails, CurrentActor currentActor) {
+    MyMails(MailTable mails, CurrentActor currentActor, ObjectProvider<MailDoor> door) {
         this.mails = mails;
         this.currentActor = currentActor;
+        this.demonstration = door.stream().anyMatch(MailDoor::shows);
+    }
+
+    /**
+     * The text that the API returns. A link that signs in or sets a password would give a token more than its scope and
+     * lifetime. Only the demonstration, whose passwords are public, shows it to WRITE tokens.
+     */
+    public String textForApi(Mail mail) {
+        boolean showsLinks = demonstration && TokenGrant.current().filter(it -> it.scope() == TokenScope.WRITE).isPresent();
+        return mail.kind().equals(Mail.ACCOUNT) && !showsLinks ? "" : mail.plain();
     }
 
     /** Newest first. */

@@ -84,6 +84,7 @@ class PathWordsTest {
                         "people",
                         "projects",
                         "rounds",
+                        "service-accounts",
                         "tasks",
                         "tokens");
     }

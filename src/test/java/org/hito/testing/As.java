@@ -71,6 +71,10 @@ public class As {
         return bearing("Bearer " + tokens.make(id).token());
     }
 
+    public static RequestPostProcessor withToken(String token) {
+        return bearing("Bearer " + token);
+    }
+
     private static RequestPostProcessor bearing(String bearer) {
         return request -> {
             request.addHeader(HttpHeaders.AUTHORIZATION, bearer);

@@ -55,7 +55,7 @@ class AccountsToErase implements ErasablePeople {
         return jdbc.sql(
                         """
                         SELECT id, display_name, username FROM person_view
-                        WHERE username NOT LIKE 'erased-%' AND (display_name ILIKE :words OR email ILIKE :words)
+                        WHERE NOT service AND username NOT LIKE 'erased-%' AND (display_name ILIKE :words OR email ILIKE :words)
                         ORDER BY display_name, id LIMIT :most
                         """)
                 .param("words", pattern)
@@ -76,7 +76,7 @@ class AccountsToErase implements ErasablePeople {
                         SELECT p.id, p.display_name, max(e.at) AS since FROM person_view p
                           JOIN audit_entry e ON e.stream = 'system' AND e.event = 'identity.person-disabled'
                           JOIN audit_value v ON v.stream = e.stream AND v.seq = e.seq AND position(p.id::text IN v.data) > 0
-                        WHERE NOT p.enabled AND p.username NOT LIKE 'erased-%'
+                        WHERE NOT p.enabled AND NOT p.service AND p.username NOT LIKE 'erased-%'
                         GROUP BY p.id, p.display_name HAVING max(e.at) < ? ORDER BY since, p.id
                         """)
                 .param(Timestamp.from(

@@ -64,7 +64,7 @@ public class ErasePerson implements InputCommand<PersonView, ErasePerson.Reason,
     /** A person who holds a seat must remain named in it. */
     @Override
     public Permission precondition(PersonView person) {
-        return Permission.granted()
+        return person.human()
                 .unless(people.current().id().equals(person.id()), () -> new StateMoved("problem.erasure-of-oneself"))
                 .unless(
                         seats.stream().anyMatch(it -> !it.seatsOf(person.id()).isEmpty()),

@@ -84,6 +84,7 @@ public class TrailSearch {
                             "identity.person-disabled",
                             "identity.person-enabled",
                             "identity.person-invited",
+                            "identity.service-account-created",
                             "keeping.data-erased"))
             .collect(Collectors.toUnmodifiableSet());
 

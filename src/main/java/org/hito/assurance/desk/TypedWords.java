@@ -189,7 +189,7 @@ class TypedWords {
 
     private Set<UUID> things(String word, Locale locale) {
         Set<UUID> found = new HashSet<>(matters.called(word, locale));
-        people.page(word, null, null, PageLimit.MAX).items().forEach(it -> found.add(it.id()));
+        found.addAll(people.matching(word, PageLimit.MAX));
         found.addAll(initiatives.called(word, PageLimit.MAX));
         List<UUID> called = projects.called(word, PageLimit.MAX);
         found.addAll(called);

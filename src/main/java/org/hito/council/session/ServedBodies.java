@@ -52,7 +52,7 @@ class ServedBodies {
 
     private List<Served> load(PersonView person) {
         boolean secretary = person.has(Role.SECRETARY);
-        if (!secretary && !person.has(Role.DIRECTOR) && !person.has(Role.PROFESSIONAL)) {
+        if (person.service() || (!secretary && !person.has(Role.DIRECTOR) && !person.has(Role.PROFESSIONAL))) {
             return List.of();
         }
         return ReadOnce.read(new ServedBy(person.id()), () -> jdbc.sql(SERVED)

@@ -24,6 +24,13 @@ class IdentityMenu {
     }
 
     @Bean
+    MenuEntry tokensMenuEntry() {
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 46, "place.tokens", "/tokens")
+                .onlyFor(Role.ADMINISTRATOR, Role.AUDITOR)
+                .including("/service-accounts");
+    }
+
+    @Bean
     MenuEntry communityMenuEntry() {
         return MenuEntry.of(MenuSection.ADMINISTRATION, 30, "community.title", "/community")
                 .onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);

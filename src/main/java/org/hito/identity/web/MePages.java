@@ -2,7 +2,6 @@ package org.hito.identity.web;
 
 import jakarta.servlet.http.HttpSession;
 import org.hito.command.Commands;
-import org.hito.command.NotACommand;
 import org.hito.identity.ChangeOwnPassword;
 import org.hito.identity.FieldsRefused;
 import org.hito.identity.FirmOfPerson;
@@ -11,8 +10,6 @@ import org.hito.identity.OtherWaysIn;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.SeatsOfPerson;
-import org.hito.identity.Tokens;
-import org.hito.platform.CurrentActor;
 import org.hito.platform.Secret;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Controller;
@@ -23,15 +20,13 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** My data, my password, my tokens. */
+/** My data, my password. */
 @Controller
 @RequestMapping("/me")
 @OpenToFirms
 class MePages {
 
     private final People people;
-    private final CurrentActor currentActor;
-    private final Tokens tokens;
     private final ObjectProvider<SeatsOfPerson> seats;
     private final FirmOfPerson firms;
     private final OtherWaysIn others;
@@ -39,15 +34,11 @@ class MePages {
 
     MePages(
             People people,
-            CurrentActor currentActor,
-            Tokens tokens,
             ObjectProvider<SeatsOfPerson> seats,
             FirmOfPerson firms,
             OtherWaysIn others,
             Commands commands) {
         this.people = people;
-        this.currentActor = currentActor;
-        this.tokens = tokens;
         this.seats = seats;
         this.firms = firms;
         this.others = others;
@@ -60,7 +51,7 @@ class MePages {
     }
 
     /** Whoever reloads the answer to a form, or changes its language, comes back here. */
-    @GetMapping({"/password", "/tokens"})
+    @GetMapping("/password")
     String back() {
         return "redirect:/me";
     }
@@ -83,18 +74,10 @@ class MePages {
         }
     }
 
-    @PostMapping("/tokens")
-    @NotACommand(NotACommand.Reason.SIGN_IN)
-    ModelAndView makeToken() {
-        String token = tokens.make(currentActor.person()).token();
-        return filled(new ModelAndView("identity/me")).addObject("made", token);
-    }
-
     private ModelAndView filled(ModelAndView page) {
         PersonView person = people.current();
         return page.addObject("me", person)
                 .addObject("firm", firms.of(person))
-                .addObject("tokens", tokens.of(person.id()))
                 .addObject("others", others.offered(OwnPath.HOME))
                 .addObject(
                         "seats",

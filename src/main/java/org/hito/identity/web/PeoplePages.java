@@ -167,7 +167,10 @@ class PeoplePages {
     }
 
     private ModelAndView person(UUID id) {
-        return new ModelAndView("identity/person", "detail", directory.detail(id));
+        PeopleDirectory.Detail detail = directory.detail(id);
+        return detail.person().serviceAccount()
+                ? new ModelAndView("redirect:/service-accounts/" + id)
+                : new ModelAndView("identity/person", "detail", detail);
     }
 
     private static ModelAndView saved(UUID id, String notice, RedirectAttributes redirect) {

@@ -26,6 +26,8 @@ import org.hito.platform.PageOf;
 import org.hito.platform.Secret;
 import org.hito.platform.idempotency.AuthenticatesCaller;
 import org.hito.platform.idempotency.Idempotency;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpHeaders;
@@ -41,6 +43,7 @@ import org.springframework.web.bind.annotation.RestController;
 /** Creates tokens and lists the caller's own. Creating takes a password, so that no token can extend its scope or its life. */
 @RestController
 @RequestMapping("/api/tokens")
+@ApiTag(ApiSubject.TOKENS)
 @OpenToFirms
 class TokenApi {
 

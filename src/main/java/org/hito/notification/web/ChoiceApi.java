@@ -37,15 +37,15 @@ class ChoiceApi {
     @GetMapping("/api/me/mails")
     @Operation(summary = "List the mails addressed to you")
     PageOf<OwnMail> mails(@RequestParam @Nullable String after, @RequestParam @Nullable Integer limit) {
-        return mails.page(after, PageLimit.of(limit)).map(ChoiceApi::own);
+        return mails.page(after, PageLimit.of(limit)).map(this::own);
     }
 
-    private static OwnMail own(Mail mail) {
+    private OwnMail own(Mail mail) {
         return new OwnMail(
                 mail.id(),
                 mail.kind(),
                 mail.subject(),
-                mail.plain(),
+                mails.textForApi(mail),
                 mail.at(),
                 mail.state().name(),
                 mail.sentAt());

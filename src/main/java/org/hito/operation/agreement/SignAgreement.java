@@ -9,6 +9,7 @@ import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.form.FormOption;
+import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
@@ -34,17 +35,19 @@ public class SignAgreement implements FormCommand<Initiative, None>, ApiView<Ini
     private final TeamAccess team;
     private final CommunityCalendar calendar;
     private final Signatures signatures;
+    private final People people;
 
-    SignAgreement(ReadAgreement read, TeamAccess team, CommunityCalendar calendar, Signatures signatures) {
+    SignAgreement(ReadAgreement read, TeamAccess team, CommunityCalendar calendar, Signatures signatures, People people) {
         this.read = read;
         this.team = team;
         this.calendar = calendar;
         this.signatures = signatures;
+        this.people = people;
     }
 
     @Override
     public Permission permission(Initiative initiative) {
-        return team.permission(initiative);
+        return people.current().human().and(team.permission(initiative));
     }
 
     /** Offers the members that have not signed. If all have signed, or there is no text, there is nothing to record. */

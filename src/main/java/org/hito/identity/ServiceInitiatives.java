@@ -1,0 +1,24 @@
+package org.hito.identity;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/** The initiatives in which service accounts may read and record. The module that owns initiatives implements it. */
+public interface ServiceInitiatives {
+
+    record ServiceInitiative(UUID id, String name) {}
+
+    /** By account, sorted by name. An account without initiatives is left out. */
+    Map<UUID, List<ServiceInitiative>> of(Collection<UUID> accounts);
+
+    /** The first initiatives whose name or reference contains these words. */
+    List<ServiceInitiative> search(String words, int limit);
+
+    boolean allExist(Set<UUID> initiatives);
+
+    /** Gives the account exactly these initiatives, and logs each change in the initiative's history. */
+    void assign(UUID account, Set<UUID> initiatives);
+}

@@ -1,0 +1,82 @@
+package org.hito.initiative;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.identity.ServiceInitiatives;
+import org.hito.platform.Rows;
+import org.hito.platform.SearchWords;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Stores the initiatives of a service account as memberships with the role {@link TeamRole#SERVICE_ACCOUNT}. */
+@Component
+class ServiceMemberships implements ServiceInitiatives {
+
+    private final JdbcClient jdbc;
+    private final Initiatives initiatives;
+    private final InitiativeLocks locks;
+    private final Team team;
+    private final TeamPlaces places;
+
+    ServiceMemberships(JdbcClient jdbc, Initiatives initiatives, InitiativeLocks locks, Team team, TeamPlaces places) {
+        this.jdbc = jdbc;
+        this.initiatives = initiatives;
+        this.locks = locks;
+        this.team = team;
+        this.places = places;
+    }
+
+    @Override
+    public Map<UUID, List<ServiceInitiative>> of(Collection<UUID> accounts) {
+        record Membership(UUID person, ServiceInitiative initiative) {}
+        return jdbc.sql(
+                        """
+                        SELECT m.person, i.id AS initiative_id, i.name AS initiative_name
+                        FROM initiative_member m JOIN initiative i ON i.id = m.initiative
+                        WHERE m.person = ANY (?) ORDER BY lower(i.name), i.id
+                        """)
+                .param(accounts.toArray(UUID[]::new))
+                .query(Rows.of(Membership.class))
+                .list()
+                .stream()
+                .collect(Collectors.groupingBy(Membership::person, Collectors.mapping(Membership::initiative, Collectors.toList())));
+    }
+
+    @Override
+    public List<ServiceInitiative> search(String words, int limit) {
+        return jdbc.sql("SELECT id, name FROM initiative WHERE %s LIKE ALL (:words) ORDER BY lower(name), id LIMIT :limit"
+                        .formatted(SearchWords.plainSql("name || ' ' || reference")))
+                .param("words", SearchWords.all(words))
+                .param("limit", limit)
+                .query(Rows.of(ServiceInitiative.class))
+                .list();
+    }
+
+    @Override
+    public boolean allExist(Set<UUID> ids) {
+        return ids.stream().allMatch(Objects::nonNull) && initiatives.names(ids).size() == ids.size();
+    }
+
+    @Override
+    public void assign(UUID account, Set<UUID> wanted) {
+        Set<UUID> held = team.membershipsOf(account).stream().map(Team.Member::initiative).collect(Collectors.toSet());
+        Stream.concat(held.stream(), wanted.stream())
+                .filter(it -> held.contains(it) != wanted.contains(it))
+                .sorted()
+                .forEach(initiative -> {
+                    // The audit entry lists the whole team, so changes to one team must not overlap.
+                    locks.lock(initiative);
+                    if (wanted.contains(initiative)) {
+                        places.join(initiative, account, TeamRole.SERVICE_ACCOUNT);
+                    } else {
+                        places.leave(initiative, account, TeamRole.SERVICE_ACCOUNT);
+                    }
+                });
+    }
+}
