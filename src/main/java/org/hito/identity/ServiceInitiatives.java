@@ -9,6 +9,9 @@ import java.util.UUID;
 /** The initiatives in which service accounts may read and record. The module that owns initiatives implements it. */
 public interface ServiceInitiatives {
 
+    /** How many search results the form of an account offers. */
+    int OFFERED = 100;
+
     record ServiceInitiative(UUID id, String name) {}
 
     /** By account, sorted by name. An account without initiatives is left out. */

@@ -151,6 +151,9 @@ class ConditionalWritesTest {
         honours(user, "/api/me/password", "/api/me", Map.of("current", PASSWORD, "password", PASSWORD + "2"));
         honours(user, "/api/me/notifications", "/api/me/notifications", Map.of("language", "en"));
 
+        String service = "/api/service-accounts/" + create(admin, "/api/service-accounts", Map.of("name", "Nómina"));
+        honours(HttpMethod.PATCH, admin, service, service, Map.of("enabled", false));
+
         String key = "g" + user.toString().substring(0, 8);
         List<String> members = List.of(username());
         String group = "/api/task-groups/"

@@ -31,7 +31,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class ServiceAccountPages {
 
     private static final String VIEW = "identity/service-account-form";
-    private static final int OFFERED = 100;
 
     private final ServiceAccounts accounts;
     private final ServiceInitiatives initiatives;
@@ -87,13 +86,13 @@ class ServiceAccountPages {
     /** Offers the account's initiatives and the first others. Where there are more, the page has a search. */
     private ModelAndView form(ModelAndView page, @Nullable ServiceAccount account, ServiceAccountInput entered, String words) {
         people.require(Role.ADMINISTRATOR);
-        var found = initiatives.search(words, OFFERED);
+        var found = initiatives.search(words, ServiceInitiatives.OFFERED);
         var offered = Stream.concat(account == null ? Stream.empty() : account.initiatives().stream(), found.stream());
         return page.addObject("account", account)
                 .addObject("entered", entered)
                 .addObject("allRoles", ServiceAccount.ROLES)
                 .addObject("offered", offered.distinct().toList())
-                .addObject("searchable", found.size() == OFFERED || !words.isEmpty())
+                .addObject("searchable", found.size() == ServiceInitiatives.OFFERED || !words.isEmpty())
                 .addObject("q", words);
     }
 
