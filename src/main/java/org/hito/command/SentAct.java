@@ -2,6 +2,7 @@ package org.hito.command;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param others keys that no act takes
  */
 public record SentAct(
-        @Nullable String grounds,
+        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,
         @Schema(format = "date") @Nullable String until,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {

@@ -2,6 +2,7 @@ package org.hito.command;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param beside what stands beside the data, where nothing may
  */
 public record SentForm(
-        @Schema(description = "The answers, by the keys of the form") @Nullable
+        @Schema(requiredMode = RequiredMode.REQUIRED, description = "The answers, by the keys of the form") @Nullable
                 ObjectNode data,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> beside) {
 

@@ -1,5 +1,7 @@
 package org.hito.identity;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.util.Objects;
 import java.util.Set;
 import org.hito.command.CommandRoute;
@@ -22,8 +24,8 @@ public class AddPerson implements InputCommand<None, AddPerson.PersonAdded, Pers
 
     /** @param firm for a firm's account, the firm's tax id or name; such an account sees only that firm */
     public record PersonAdded(
-            @Nullable String username,
-            @Nullable String displayName,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String username,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String displayName,
             @Nullable String email,
             @Nullable Set<Role> roles,
             @Nullable String firm) {}

@@ -21,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.audit.record.RecordTypes;
 import org.hito.testing.As;
+import org.hito.testing.ValidatesResponses;
 import org.hito.testing.WholeDemonstration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
  */
 @WholeDemonstration
 @TestInstance(Lifecycle.PER_CLASS)
+@ValidatesResponses
 class EveryPageIT {
 
     private static final List<String> READERS = List.of(

@@ -10,6 +10,8 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.Deque;
@@ -24,6 +26,7 @@ import org.hito.assurance.proof.UnpackedProof;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.ValidatesResponses;
 import org.hito.workflow.history.HistoryCheck;
 import org.hito.workflow.history.HistoryMismatch;
 import org.junit.jupiter.api.AfterAll;
@@ -54,6 +57,7 @@ import tools.jackson.databind.json.JsonMapper;
 @ActiveProfiles("demo")
 @Import(StandingClock.class)
 @TestInstance(Lifecycle.PER_CLASS)
+@ValidatesResponses
 abstract class ReleasedData {
 
     private static final List<String> READERS = List.of("director", "council1", "auditor", "admin");
@@ -84,6 +88,7 @@ abstract class ReleasedData {
     Player player;
     ReleasedWork people;
     private final Map<String, Integer> forms = new TreeMap<>();
+    private List<String> replayDifferences;
 
     /** The folder of the release below {@code src/test/resources/released}. */
     abstract String commit();
@@ -91,8 +96,9 @@ abstract class ReleasedData {
     /** How many different user tasks are open after the upgrade. */
     abstract int kindsOfOpenTasks();
 
+    /** Runs what needs the data as the release left them. */
     @BeforeAll
-    void openForms() {
+    void openFormsAndReplayRequests() {
         clock.moveTo(StandingClock.day(settings));
         client = new ApiClient(port, as);
         player = new Player(client, clock);
@@ -104,11 +110,19 @@ abstract class ReleasedData {
                         .status());
             }
         }
+        LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+        replayDifferences = new ReleasedRequests(client, today).replay(commit());
     }
 
     @BeforeEach
     void thatDay() {
         clock.moveTo(StandingClock.day(settings));
+    }
+
+    @Test
+    void recordedRequestsGetCompatibleResponses() {
+        assertThat(ReleasedRequests.recordedOn(commit())).hasSizeGreaterThan(90);
+        assertThat(replayDifferences).isEmpty();
     }
 
     @Test

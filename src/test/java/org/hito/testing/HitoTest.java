@@ -64,13 +64,14 @@ import org.springframework.test.context.TestExecutionListeners;
     MinutesScene.class,
     NotificationScene.class,
     SendsTwice.Hook.class,
+    ResponseValidation.class,
     Statements.class,
     TestPeople.class,
     TestSessions.class
 })
 @ContextConfiguration(initializers = {FreshDatabase.class, PlayedOnce.class})
 @TestExecutionListeners(
-        listeners = ClockRelease.class,
+        listeners = {ClockRelease.class, ResponseValidation.Listener.class},
         mergeMode = TestExecutionListeners.MergeMode.MERGE_WITH_DEFAULTS)
 public @interface HitoTest {
 

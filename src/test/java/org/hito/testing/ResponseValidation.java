@@ -17,7 +17,7 @@ import org.springframework.test.context.TestExecutionListener;
 import org.springframework.web.filter.OncePerRequestFilter;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Validates the API responses of every {@link HitoTest} against {@code src/docs/openapi.json}, through MockMvc or a real server. */
+/** Validates the API responses of a {@link HitoTest} against the OpenAPI document; see {@link ValidatesResponses}. */
 @TestComponent
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class ResponseValidation extends OncePerRequestFilter {
@@ -26,9 +26,11 @@ class ResponseValidation extends OncePerRequestFilter {
     private static final ApiContract CONTRACT = new ApiContract(JsonMapper.shared().readTree(DOCUMENT));
     private static final Set<String> VIOLATIONS = new ConcurrentSkipListSet<>();
 
+    private static volatile boolean enabled;
+
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
-        return !request.getRequestURI().startsWith(request.getContextPath() + "/api/");
+        return !enabled || !request.getRequestURI().startsWith(request.getContextPath() + "/api/");
     }
 
     @Override
@@ -47,6 +49,12 @@ class ResponseValidation extends OncePerRequestFilter {
 
     /** Fails the test that received an invalid response. The filter cannot, because it may run on a server thread. */
     static class Listener implements TestExecutionListener {
+
+        @Override
+        public void beforeTestClass(TestContext test) {
+            Class<?> type = test.getTestClass().getNestHost();
+            enabled = type.getName().endsWith("Test") || type.isAnnotationPresent(ValidatesResponses.class);
+        }
 
         @Override
         public void afterTestMethod(TestContext test) {

@@ -1,5 +1,7 @@
 package org.hito.admin.retention;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
@@ -27,7 +29,7 @@ import org.springframework.http.HttpStatus;
 @Irreversible("confirm.lift-hold")
 public class LiftRetentionHold implements InputCommand<UUID, LiftRetentionHold.Lifting, None>, SubjectLoader<UUID> {
 
-    public record Lifting(@Nullable String grounds) {}
+    public record Lifting(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds) {}
 
     private final CaseHolds holds;
     private final People people;

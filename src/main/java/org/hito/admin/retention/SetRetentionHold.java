@@ -1,5 +1,7 @@
 package org.hito.admin.retention;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
@@ -25,7 +27,7 @@ import org.springframework.http.HttpStatus;
 public class SetRetentionHold implements InputCommand<None, SetRetentionHold.NewHold, SetRetentionHold.MadeHold> {
 
     /** @param about a person or contact, or null for everything */
-    public record NewHold(@Nullable UUID about, @Nullable String grounds) {}
+    public record NewHold(@Nullable UUID about, @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds) {}
 
     public record MadeHold(UUID id) {}
 

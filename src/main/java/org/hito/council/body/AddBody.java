@@ -1,5 +1,7 @@
 package org.hito.council.body;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Objects;
@@ -66,8 +68,8 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
 
     /** @param initiative the one that it belongs to, needed for an advisory council; without it, a body of the community */
     public record NewBody(
-            @Nullable BodyKind kind,
-            @Nullable String name,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable BodyKind kind,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String name,
             @Nullable CouncilRule settings,
             @Nullable UUID initiative) {}
 

@@ -1,5 +1,7 @@
 package org.hito.council.body;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.util.List;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
@@ -49,7 +51,7 @@ public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
         return kind == BodyKind.ADVISORY_COUNCIL && seats >= ADVISERS;
     }
 
-    public record NewSeat(@Nullable Position position, @Nullable String institution, @Nullable Sector sector) {}
+    public record NewSeat(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable Position position, @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String institution, @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable Sector sector) {}
 
     @Override
     public Permission permission(Body body) {

@@ -2,6 +2,7 @@ package org.hito.council.minutes;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.util.Map;
 import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
@@ -16,11 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param others unknown keys, which are rejected
  */
 public record SentAttendanceCorrection(
-        @Nullable String seat,
+        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String seat,
         @Nullable Integer stay,
-        @Nullable String mode,
+        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String mode,
         @Nullable String arrived,
         @Nullable String left,
-        @Nullable String grounds,
+        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

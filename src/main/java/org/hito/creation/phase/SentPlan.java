@@ -2,6 +2,7 @@ package org.hito.creation.phase;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.util.Map;
 import org.hito.command.ExtraKeys;
 import org.hito.initiative.Phase;
@@ -14,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param others keys that have no place in it
  */
 public record SentPlan(
-        @Schema(implementation = Phase.class) @Nullable String phase,
-        @Schema(format = "date") @Nullable String planned,
+        @Schema(requiredMode = RequiredMode.REQUIRED, implementation = Phase.class) @Nullable String phase,
+        @Schema(requiredMode = RequiredMode.REQUIRED, format = "date") @Nullable String planned,
         @Nullable String grounds,
         @Nullable Boolean following,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)

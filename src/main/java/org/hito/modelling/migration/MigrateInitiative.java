@@ -1,5 +1,7 @@
 package org.hito.modelling.migration;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -24,9 +26,9 @@ public class MigrateInitiative
      * @param fingerprint optional, from the rehearsal
      */
     public record MigrationRequest(
-            @Nullable String release,
-            @Nullable String grounds,
-            @Nullable String skipped,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String release,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String skipped,
             @Nullable String fingerprint) {}
 
     private final Migrations migrations;

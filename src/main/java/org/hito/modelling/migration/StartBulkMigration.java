@@ -1,5 +1,7 @@
 package org.hito.modelling.migration;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.command.CommandRoute;
@@ -27,7 +29,7 @@ public class StartBulkMigration
         implements InputCommand<ModelRelease, StartBulkMigration.BulkMigrationRequest, BulkProgress> {
 
     /** @param skipped CATCH_UP or WAIVE */
-    public record BulkMigrationRequest(@Nullable String grounds, @Nullable String skipped) {}
+    public record BulkMigrationRequest(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds, @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String skipped) {}
 
     private final BulkQueue queue;
     private final ModelReleases releases;

@@ -2,6 +2,7 @@ package org.hito.organisation.merge;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.util.List;
 import java.util.Map;
 import org.hito.command.ExtraKeys;
@@ -16,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * @param others keys that have no place in it
  */
 public record SentMerge(
-        @Nullable String other,
+        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String other,
         @Nullable List<String> take,
         @Nullable String primaryInitiative,
-        @Nullable String grounds,
+        @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

@@ -27,7 +27,7 @@ public final class ApiConventions {
                 "401", "The credentials are missing, invalid or expired",
                 "403", "The caller's role or token does not allow this",
                 "404", "The resource does not exist, or the caller may not see it"));
-        errors.put("default", "Another error, such as 500 or 503");
+        errors.put("default", "Another error, such as a conflict, a rate limit or a server error");
         if (writes) {
             errors.put("409", "The request conflicts with the current state");
         }

@@ -1,5 +1,7 @@
 package org.hito.workflow.inbox;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -28,7 +30,7 @@ public class SaveView implements InputCommand<None, SaveView.SavedViewInput, Sav
     private static final int MAX_VIEWS = 20;
 
     public record SavedViewInput(
-            @Nullable String name,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String name,
             @Nullable String type,
             @Nullable UUID initiative,
             InboxFilter.@Nullable DueWithin due,

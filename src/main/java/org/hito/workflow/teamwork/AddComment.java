@@ -1,5 +1,7 @@
 package org.hito.workflow.teamwork;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
@@ -28,7 +30,7 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
     public static final int MAX_LENGTH = 2_000;
 
     /** @param mentions usernames of team members, in addition to those that follow an at sign in the text */
-    public record TeamCommentInput(@Nullable String text, @Nullable List<String> mentions) {}
+    public record TeamCommentInput(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String text, @Nullable List<String> mentions) {}
 
     private final TeamCommentTable table;
     private final Colleagues colleagues;

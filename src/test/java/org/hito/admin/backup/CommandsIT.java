@@ -16,10 +16,12 @@ import org.hito.platform.backup.OwnedDatabase;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.platform.database.TestServer;
 import org.hito.testing.TestPostgres;
+import org.hito.testing.ValidatesResponses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator types, on a data folder of their own. */
+@ValidatesResponses
 class CommandsIT {
 
     @TempDir

@@ -1,0 +1,80 @@
+package org.hito.journey;
+
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Replays the requests that were recorded on a release; see {@code src/test/resources/released/README.md}. */
+final class ReleasedRequests {
+
+    private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
+
+    private final ApiClient client;
+    private final Map<String, String> variables = new HashMap<>();
+    private final List<String> differences = new ArrayList<>();
+
+    ReleasedRequests(ApiClient client, LocalDate today) {
+        this.client = client;
+        variables.put("today", today.toString());
+    }
+
+    static List<JsonNode> recordedOn(String commit) {
+        return JsonMapper.shared()
+                .readerFor(JsonNode.class)
+                .<JsonNode>readValues(Path.of("src/test/resources/released", commit, "requests.jsonl"))
+                .readAll();
+    }
+
+    /** Returns every changed status or problem type, and every field that is gone or has another JSON type. */
+    List<String> replay(String commit) {
+        for (JsonNode recorded : recordedOn(commit)) {
+            String place = recorded.path("method").asString() + " " + recorded.path("path").asString() + " ";
+            ApiClient.Answer answer = send(recorded);
+            boolean otherProblem = answer.status() >= 400 && !answer.body().path("type").equals(recorded.at("/response/type"));
+            if (answer.status() != recorded.path("status").asInt() || otherProblem) {
+                differences.add(place + "returned " + answer.status() + " " + answer.body());
+            } else {
+                compare(place, recorded.path("response"), answer.body());
+                recorded.path("save").forEachEntry((name, pointer) -> variables.put(name, answer.body().at(pointer.asString()).asString("")));
+            }
+        }
+        return differences;
+    }
+
+    private ApiClient.Answer send(JsonNode request) {
+        String user = request.path("user").asString();
+        String method = request.path("method").asString();
+        String path = filled(request.path("path").asString());
+        if (request.has("upload")) {
+            return client.upload(user, filled("{initiative}"), request.path("upload").asString(), ApiClient.PDF);
+        }
+        if (!request.has("body")) {
+            return client.ask(user, method, path);
+        }
+        JsonNode body = JsonMapper.shared().readTree(filled(request.path("body").toString()));
+        return method.equals("PUT") ? client.put(user, path, body) : client.post(user, path, body);
+    }
+
+    private String filled(String text) {
+        return VARIABLE.matcher(text).replaceAll(it -> variables.getOrDefault(it.group(1), "unknown"));
+    }
+
+    private void compare(String place, JsonNode before, JsonNode now) {
+        if (now.isMissingNode() && !before.isMissingNode()) {
+            differences.add(place + " is gone");
+        } else if (before.getNodeType() == now.getNodeType()) {
+            before.forEachEntry((name, value) -> compare(place + "/" + name, value, now.path(name)));
+            if (before.has(0) && now.has(0)) {
+                compare(place + "/0", before.get(0), now.get(0));
+            }
+        } else if (!before.isNull() && !now.isNull()) {
+            differences.add(place + " is " + now + " but was " + before);
+        }
+    }
+}
