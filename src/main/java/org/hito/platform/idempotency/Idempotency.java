@@ -1,6 +1,5 @@
 package org.hito.platform.idempotency;
 
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +52,7 @@ public final class Idempotency {
     }
 
     /** Announces a 200 response that is known in advance. It commits with the effect, which saves a statement. */
-    public static void willRespond(Map<String, Boolean> body) {
+    public static void willRespond(Object body) {
         announce(() -> new StoredResponse(HttpStatus.OK.value(), null, JsonMapper.shared().valueToTree(body), true));
     }
 

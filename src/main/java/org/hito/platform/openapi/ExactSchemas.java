@@ -1,6 +1,5 @@
 package org.hito.platform.openapi;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -20,7 +19,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.hito.platform.Secret;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
@@ -30,7 +28,7 @@ import org.springframework.stereotype.Component;
  * Derives required and nullable fields from the JSpecify and Jackson annotations of each record.
  *
  * <p>A response field is required unless Jackson or a replay can omit it. Commands check their own input, so a request field is required
- * only if it is primitive or has {@code @Schema(requiredMode = REQUIRED)}. A record that is used in both directions follows the rule for requests.
+ * only if it has {@code @Schema(requiredMode = REQUIRED)}. A record that is used in both directions follows the rule for requests.
  */
 @Component
 class ExactSchemas implements GlobalOpenApiCustomizer {
@@ -82,9 +80,7 @@ class ExactSchemas implements GlobalOpenApiCustomizer {
                     .getValueInclusion();
             boolean nullable = isNullable(getter.getAnnotatedReturnType());
             boolean alwaysWritten = inclusion == Include.ALWAYS || (inclusion == Include.NON_NULL && !nullable);
-            boolean required = request
-                    ? property.getRawPrimaryType().isPrimitive() && !hasCreator(source)
-                    : alwaysWritten && !getter.isAnnotationPresent(Secret.class);
+            boolean required = !request && alwaysWritten && !getter.isAnnotationPresent(Secret.class);
             boolean declaredRequired = schema.getRequired() != null && schema.getRequired().contains(name);
             if (required && !declaredRequired) {
                 schema.addRequiredItem(name);
@@ -94,11 +90,6 @@ class ExactSchemas implements GlobalOpenApiCustomizer {
             Schema<?> copy = AnnotationsUtils.clone(field, true);
             schema.addProperty(name, withNulls(copy, getter.getAnnotatedReturnType(), allowsNull));
         }
-    }
-
-    /** A factory method can fill in missing fields. */
-    private static boolean hasCreator(Class<?> source) {
-        return Stream.of(source.getDeclaredMethods()).anyMatch(it -> it.isAnnotationPresent(JsonCreator.class));
     }
 
     private static boolean isNullable(AnnotatedType type) {

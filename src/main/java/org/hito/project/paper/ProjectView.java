@@ -139,7 +139,7 @@ public record ProjectView(
      * @param by display name of whoever decided, or null where a council did
      * @param rule by which that person decided; null in older decisions
      * @param ownWork whether that person had proposed or formulated the project; null where it was not
-     * @param made what that person had done for it before
+     * @param made what that person had done for it before; null on older sheets
      */
     public record Decision(
             Gate gate,
@@ -149,7 +149,7 @@ public record ProjectView(
             @Nullable String by,
             @Nullable GateRule rule,
             @Nullable Boolean ownWork,
-            List<Making> made,
+            @Nullable List<Making> made,
             @Nullable UUID item,
             BigDecimal released,
             Instant at) {}

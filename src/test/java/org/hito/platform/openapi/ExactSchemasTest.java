@@ -33,7 +33,7 @@ class ExactSchemasTest {
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> notes,
             @Secret String token) {}
 
-    record Input(int count, String unchecked, @Schema(requiredMode = Schema.RequiredMode.REQUIRED) @Nullable String name) {}
+    record Input(String unchecked, @Schema(requiredMode = Schema.RequiredMode.REQUIRED) @Nullable String name) {}
 
     @Test
     void aResponseFieldIsRequiredUnlessItCanBeOmitted() {
@@ -57,10 +57,10 @@ class ExactSchemasTest {
     }
 
     @Test
-    void aRequestFieldIsRequiredOnlyIfItIsPrimitiveOrDeclared() {
+    void aRequestFieldIsRequiredOnlyIfItIsDeclared() {
         JsonNode schema = described(Input.class, true);
 
-        assertThat(schema.path("required")).extracting(JsonNode::asString).containsExactlyInAnyOrder("count", "name");
+        assertThat(schema.path("required")).extracting(JsonNode::asString).containsExactly("name");
         assertThat(schema.at("/properties/name/type").asString()).isEqualTo("string");
     }
 
