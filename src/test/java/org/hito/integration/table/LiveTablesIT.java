@@ -18,6 +18,7 @@ import org.hito.platform.PageOf;
 import org.hito.platform.web.Csv;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.ValidatesResponses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Each live table agrees with the endpoints that show the same records to the same reader. */
 @HitoTest(properties = "hito.test.alone=search-and-export")
 @ActiveProfiles("demo")
+@ValidatesResponses
 class LiveTablesIT {
 
     private final Map<String, String> bearers = new HashMap<>();

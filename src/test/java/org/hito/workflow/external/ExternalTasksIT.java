@@ -20,15 +20,16 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.RuntimeService;
-import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.audit.AuditStream;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
+import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.identity.TokenScope;
 import org.hito.identity.Tokens;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.testing.Answer;
 import org.hito.testing.ReleaseTestBase;
+import org.hito.testing.ValidatesResponses;
 import org.hito.workflow.history.HistoryCheck;
 import org.hito.workflow.task.FormCommands;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +40,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Each test activates a release, which is slow, so it follows one task through several situations. */
+@ValidatesResponses
 class ExternalTasksIT extends ReleaseTestBase {
 
     private static final String TOPIC = "erp-cost-centre";
