@@ -1,5 +1,7 @@
 package org.hito.identity;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.util.Objects;
 import org.hito.command.CommandRoute;
 import org.hito.command.ETagSource;
@@ -24,7 +26,7 @@ import org.springframework.http.HttpStatus;
 @ETagSource("/api/people/{id}")
 public class SetPersonPassword implements InputCommand<PersonId, SetPersonPassword.NewPassword, None>, Versioned<PersonId> {
 
-    public record NewPassword(@Nullable String password) {}
+    public record NewPassword(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String password) {}
 
     private final PasswordChange passwords;
     private final People people;

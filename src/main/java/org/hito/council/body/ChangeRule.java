@@ -1,5 +1,7 @@
 package org.hito.council.body;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -59,7 +61,7 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
     }
 
     /** @param from first day on which rounds open by it, today if left out */
-    public record NewRule(@Nullable CouncilRule settings, @Nullable LocalDate from) {}
+    public record NewRule(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable CouncilRule settings, @Nullable LocalDate from) {}
 
     @Override
     public Permission permission(Body body) {

@@ -1,5 +1,7 @@
 package org.hito.council.body;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
@@ -68,7 +70,7 @@ public class GiveSeat implements InputCommand<SeatContext, GiveSeat.Holder, Body
      * @param post what the holder is in the firm, needed in an advisory council
      */
     public record Holder(
-            @Nullable String person,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String person,
             @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate since,
             @Nullable FirmPost post) {}
 

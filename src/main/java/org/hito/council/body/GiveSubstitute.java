@@ -1,5 +1,7 @@
 package org.hito.council.body;
 
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
@@ -59,7 +61,7 @@ public class GiveSubstitute implements InputCommand<SeatContext, GiveSubstitute.
 
     /** @param until last day, open if left out */
     public record Substitute(
-            @Nullable String person,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String person,
             @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate since,
             @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate until) {}
 

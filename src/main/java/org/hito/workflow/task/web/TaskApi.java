@@ -1,11 +1,12 @@
 package org.hito.workflow.task.web;
 
 import io.swagger.v3.oas.annotations.Operation;
-import java.util.Map;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.UUID;
 import org.hito.command.ETagSource;
 import org.hito.command.NotACommand;
 import org.hito.command.SentForm;
+import org.hito.form.FormDefinition;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -36,11 +37,13 @@ import tools.jackson.databind.node.ObjectNode;
 class TaskApi {
 
     /** A form as it is handed out. */
-    record FormView(ObjectNode schema, ObjectNode data) {
+    record FormView(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {
         static FormView of(TaskForms.Handed handed) {
             return new FormView(handed.schema().json(), handed.readable());
         }
     }
+
+    record TaskCompletion(boolean completed) {}
 
     private final MyTasks tasks;
     private final HandleTask handle;
@@ -127,10 +130,10 @@ class TaskApi {
 
     @PostMapping("/api/tasks/{id}/complete")
     @Operation(summary = "Complete a task with the data of its form")
-    Map<String, Boolean> complete(
+    TaskCompletion complete(
             @PathVariable String id,
             @RequestBody SentForm sent) {
-        Map<String, Boolean> response = Map.of("completed", true);
+        TaskCompletion response = new TaskCompletion(true);
         Idempotency.willRespond(response);
         complete.execute(id, data(id, sent));
         return response;
