@@ -598,6 +598,13 @@
                   <arg value="--max-warnings=0"/>
                   <arg value="../../../../bpmn/*/*.bpmn"/>
                 </exec>
+                <exec executable="${node.executable}" dir="src/test/clients" failonerror="true">
+                  <env key="REDOCLY_TELEMETRY" value="off"/>
+                  <env key="REDOCLY_SUPPRESS_UPDATE_NOTICE" value="true"/>
+                  <arg value="node_modules/@redocly/cli/bin/cli.js"/>
+                  <arg value="lint"/>
+                  <arg value="../../docs/openapi.json"/>
+                </exec>
               </target>
             </configuration>
           </execution>
