@@ -67,7 +67,7 @@ class TokenPages {
 
     @PostMapping("/me/tokens")
     @OpenToFirms
-    @NotACommand(NotACommand.Reason.SIGN_IN)
+    @NotACommand(value = NotACommand.Reason.TOKEN, api = "POST /api/tokens")
     ModelAndView createOwn(TokenForm form) {
         return withOwnTokens(create(form, null));
     }
@@ -78,7 +78,7 @@ class TokenPages {
     }
 
     @PostMapping("/service-accounts/{id}")
-    @NotACommand(NotACommand.Reason.SIGN_IN)
+    @NotACommand(value = NotACommand.Reason.TOKEN, api = "POST /api/tokens")
     ModelAndView createForServiceAccount(@PathVariable UUID id, TokenForm form) {
         return withServiceAccount(create(form, id), id);
     }

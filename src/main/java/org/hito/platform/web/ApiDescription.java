@@ -76,7 +76,7 @@ class ApiDescription {
                                 new SecurityScheme()
                                         .type(SecurityScheme.Type.HTTP)
                                         .scheme("basic")
-                                        .description("Name and password, for POST /api/tokens only"))
+                                        .description("User name and password for POST /api/tokens; any user name and a READ token for /api/tables"))
                         .addSchemas(ApiConventions.PROBLEM, problem())
                         .addSchemas("AskedProjects", releasedProjectFilter()))
                 .addSecurityItem(new SecurityRequirement().addList(BEARER));
