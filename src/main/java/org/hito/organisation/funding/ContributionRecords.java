@@ -118,7 +118,7 @@ class ContributionRecords implements RecordDeclaration {
     }
 
     private static PublishedEvents contributionEvents() {
-        return PublishedEvents.of("contribution", "/contributions/{contribution}", "contribution")
+        return PublishedEvents.of("contribution", "/contributions/{contribution}", "contribution", "receipt", "expense")
                 .on("pledged", "actor.contribution-recorded")
                 .on("changed", "actor.contribution-changed")
                 .on("received", "actor.contribution-received")

@@ -55,6 +55,7 @@ class ContributionTrail {
                         movement.kind() == Movement.Kind.RECEIVED
                                 ? it.received().add(movement.amount())
                                 : it.received())
+                .with(movement.kind() == Movement.Kind.RECEIVED ? "receipt" : "expense", movement.id().toString())
                 .with("moved", movement.amount())
                 .with("day", movement.day().toString())
                 .with("concept", movement.concept())

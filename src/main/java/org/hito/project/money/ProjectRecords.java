@@ -216,7 +216,7 @@ class ProjectRecords implements RecordDeclaration {
     }
 
     private static PublishedEvents expenseEvents() {
-        return PublishedEvents.of("project", "/projects/{project}", "project")
+        return PublishedEvents.of("project", "/projects/{project}", "project", "expense")
                 .on("expense-recorded", "project.money-spent")
                 .visibleToTeam();
     }

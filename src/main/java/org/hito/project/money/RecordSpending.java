@@ -135,6 +135,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
                 clock.instant());
         money.spend(project, spending);
         trail.record(ProjectTrail.of(project, "project.money-spent")
+                .with("expense", spending.id().toString())
                 .with("amount", spending.amount())
                 .with("payee", spending.payee())
                 .with("concept", spending.concept())

@@ -1,0 +1,60 @@
+package org.hito.integration.event;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+
+import org.hito.testing.WholeDemonstration;
+import com.jayway.jsonpath.JsonPath;
+import java.util.List;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.RequestPostProcessor;
+
+/** The ids and links of the demonstration's events lead to records that their reader may open. */
+@WholeDemonstration
+class DemonstrationEventsIT {
+
+    @Autowired MockMvc mvc;
+
+    @Autowired As as;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"director", "council1", "advisor1"})
+    void theFirstEventOfEachTypeLinksToAReadableRecord(String user, @Autowired EventTypes types) {
+        RequestPostProcessor reader = as.person(user);
+
+        List<String> subjects = types.names().stream()
+                .filter(type -> !type.startsWith("hito.task."))
+                .flatMap(type -> read(reader, "/api/events?limit=1&types=" + type, "subject").stream())
+                .distinct()
+                .toList();
+
+        assertThat(subjects)
+                .isNotEmpty()
+                .allSatisfy(it -> Answer.of(mvc, 200, get("/api" + it).with(reader)));
+    }
+
+    @Test
+    void expensesAndReceiptsAreNamedByTheirRowsInTheTables() {
+        RequestPostProcessor reader = as.person("director");
+        String events = "/api/events?limit=1&types=";
+
+        for (String type : List.of("hito.project.expense-recorded", "hito.contribution.expense-recorded")) {
+            assertThat(read(reader, events + type, "data.expense"))
+                    .hasSize(1)
+                    .isSubsetOf(read(reader, "/api/tables/expenses.json?limit=200", "id"));
+        }
+        assertThat(read(reader, events + "hito.contribution.received", "data.receipt"))
+                .hasSize(1)
+                .isSubsetOf(read(reader, "/api/tables/receipts.json?limit=200", "id"));
+    }
+
+    private List<String> read(RequestPostProcessor reader, String path, String field) {
+        return JsonPath.read(Answer.of(mvc, 200, get(path).with(reader)), "$.items[*]." + field);
+    }
+}
