@@ -28,7 +28,13 @@ public class Incidents {
     private final MessageSource texts;
     private final ExternalTasks externalTasks;
 
-    Incidents(StuckJobs jobs, ModelIncidents modelIncidents, Models models, People people, MessageSource texts, ExternalTasks externalTasks) {
+    Incidents(
+            StuckJobs jobs,
+            ModelIncidents modelIncidents,
+            Models models,
+            People people,
+            MessageSource texts,
+            ExternalTasks externalTasks) {
         this.jobs = jobs;
         this.modelIncidents = modelIncidents;
         this.models = models;
@@ -70,7 +76,15 @@ public class Incidents {
                         null,
                         null));
         Stream<Incident> external = externalTasks.stuck(language).stream()
-                .map(it -> new Incident(it.id(), it.process(), it.step(), it.since(), it.reason(), true, it.initiative(), it.initiativeName()));
+                .map(it -> new Incident(
+                        it.id(),
+                        it.process(),
+                        it.step(),
+                        it.since(),
+                        it.reason(),
+                        true,
+                        it.initiative(),
+                        it.initiativeName()));
         return Stream.of(stuck, external, modelIncidents.open().stream().map(it -> describe(it, language)))
                 .flatMap(it -> it)
                 .toList();

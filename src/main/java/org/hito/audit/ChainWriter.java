@@ -1,13 +1,13 @@
 package org.hito.audit;
 
-import java.util.Collection;
-import java.util.Set;
 import java.security.SecureRandom;
 import java.sql.Timestamp;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.hito.audit.ChainedTrail.Pending;
@@ -189,7 +189,10 @@ class ChainWriter {
                 rows.stream().map(Row::leaf).toArray(String[]::new),
                 rows.stream().map(Row::prev).toArray(byte[][]::new),
                 rows.stream().map(Row::hash).toArray(byte[][]::new),
-                rows.stream().map(it -> it.pending.entry().event()).filter(queuedEvents::contains).toArray(String[]::new),
+                rows.stream()
+                        .map(it -> it.pending.entry().event())
+                        .filter(queuedEvents::contains)
+                        .toArray(String[]::new),
                 streams,
                 seqs,
                 rows.stream().map(Row::salts).toArray(byte[][]::new),

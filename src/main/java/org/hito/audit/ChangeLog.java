@@ -20,6 +20,7 @@ public record ChangeLog(AuditStream stream, List<String> events, List<String> va
     }
 
     public ChangeLog about(Object... ids) {
-        return new ChangeLog(stream, events, Stream.of(ids).map(Object::toString).toList());
+        return new ChangeLog(
+                stream, events, Stream.of(ids).map(Object::toString).toList());
     }
 }

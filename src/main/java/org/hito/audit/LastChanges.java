@@ -37,7 +37,8 @@ public class LastChanges {
                 .param("stream", log.stream().name())
                 .param("events", log.events().toArray(String[]::new))
                 .param("values", log.values().toArray(String[]::new))
-                .query((row, n) -> new Entry(row.getObject(1, UUID.class), row.getTimestamp(2).toInstant()))
+                .query((row, n) -> new Entry(
+                        row.getObject(1, UUID.class), row.getTimestamp(2).toInstant()))
                 .optional()
                 .flatMap(entry -> Optional.ofNullable(entry.actor())
                         .map(id -> people.getObject().names(Set.of(id)).get(id))

@@ -60,9 +60,8 @@ class CommandOperations implements OpenApiLocaleCustomizer {
         }
         Class<?> body = bodyType(definition);
         if (body != null) {
-            operation.requestBody(new RequestBody()
-                    .content(json(body, document))
-                    .required(route.optionalBody() ? null : true));
+            operation.requestBody(
+                    new RequestBody().content(json(body, document)).required(route.optionalBody() ? null : true));
         }
         ApiResponse success = new ApiResponse().description(route.status().getReasonPhrase());
         Type response = definition.responseType();

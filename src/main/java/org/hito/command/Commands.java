@@ -35,7 +35,10 @@ public class Commands {
             ObjectProvider<SubjectLoader<?>> loaders,
             ObjectProvider<ApiView<?, ?>> views,
             InputChecks checks,
-            TransactionTemplate transaction, EditLock lock, EntityTags tags, FormVersions versions) {
+            TransactionTemplate transaction,
+            EditLock lock,
+            EntityTags tags,
+            FormVersions versions) {
         this.definitions = SingletonSupplier.of(() -> {
             List<SubjectLoader<?>> allLoaders = loaders.stream().toList();
             List<ApiView<?, ?>> allViews = views.stream().toList();

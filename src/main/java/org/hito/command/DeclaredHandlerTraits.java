@@ -25,7 +25,8 @@ class DeclaredHandlerTraits implements HandlerTraits {
     @Override
     public boolean alwaysRuns(HandlerMethod handler) {
         NotACommand onMethod = handler.getMethodAnnotation(NotACommand.class);
-        NotACommand exemption = onMethod != null ? onMethod : handler.getBeanType().getAnnotation(NotACommand.class);
+        NotACommand exemption =
+                onMethod != null ? onMethod : handler.getBeanType().getAnnotation(NotACommand.class);
         return exemption != null && ALWAYS_RUN.contains(exemption.value());
     }
 }

@@ -36,7 +36,8 @@ class EntityTagOperations implements GlobalOpenApiCustomizer {
                     PathItem item = Objects.requireNonNull(document.getPaths().get(path), path);
                     String source = source(path, handler);
                     describe(methods.contains(RequestMethod.PUT) ? item.getPut() : item.getPatch(), source);
-                    addTag(Objects.requireNonNull(document.getPaths().get(source), source).getGet());
+                    addTag(Objects.requireNonNull(document.getPaths().get(source), source)
+                            .getGet());
                 }
             }
         });
@@ -54,14 +55,23 @@ class EntityTagOperations implements GlobalOpenApiCustomizer {
         write.addParametersItem(new HeaderParameter()
                 .name(HttpHeaders.IF_MATCH)
                 .required(false)
-                .description("The ETag from `GET " + source + "` or from the last write. Nothing is stored if the record has changed since.")
+                .description("The ETag from `GET " + source
+                        + "` or from the last write. Nothing is stored if the record has changed since.")
                 .schema(new StringSchema()));
-        write.getResponses().addApiResponse("412", new ApiResponse().description("The record has changed since its ETag was read").content(Objects.requireNonNull(write.getResponses().get("409")).getContent()));
+        write.getResponses()
+                .addApiResponse(
+                        "412",
+                        new ApiResponse()
+                                .description("The record has changed since its ETag was read")
+                                .content(Objects.requireNonNull(
+                                                write.getResponses().get("409"))
+                                        .getContent()));
         addTag(write);
     }
 
     private static void addTag(Operation operation) {
-        Header tag = new Header().description("The record's version, for `If-Match`").schema(new StringSchema());
+        Header tag =
+                new Header().description("The record's version, for `If-Match`").schema(new StringSchema());
         operation.getResponses().forEach((status, response) -> {
             if (status.startsWith("2")) {
                 response.addHeaderObject(HttpHeaders.ETAG, tag);

@@ -104,7 +104,8 @@ public class FormVersions {
         }
         input.remove("_csrf");
         input.put(FormVersion.PARAMETER, List.of(ofFields(fields)));
-        EditConflict conflict = new EditConflict(log == null ? null : changes.of(log).orElse(null), theirs, contested);
+        EditConflict conflict =
+                new EditConflict(log == null ? null : changes.of(log).orElse(null), theirs, contested);
         throw new StaleEdit(new StaleEdit.Page(conflict, mine, input, Paths.asked(request), back));
     }
 

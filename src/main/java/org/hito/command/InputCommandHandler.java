@@ -21,7 +21,8 @@ record InputCommandHandler<S, R>(
     ResponseEntity<Object> api(HttpServletRequest request) throws IOException, ServletException {
         Target target = definition.api().target(request);
         Object input = inputs.fromBody(definition, request);
-        R result = commands.execute(definition, target, subject -> definition.announce(commands.effect(definition, subject, input)));
+        R result = commands.execute(
+                definition, target, subject -> definition.announce(commands.effect(definition, subject, input)));
         return commands.response(definition, result, target);
     }
 

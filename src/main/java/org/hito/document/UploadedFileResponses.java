@@ -19,7 +19,13 @@ class UploadedFileResponses implements GlobalOperationCustomizer {
             for (FileType type : FileType.values()) {
                 content.addMediaType(type.mediaType, new MediaType());
             }
-            operation.getResponses().addApiResponse("200", new ApiResponse().description("The file as it was uploaded").content(content));
+            operation
+                    .getResponses()
+                    .addApiResponse(
+                            "200",
+                            new ApiResponse()
+                                    .description("The file as it was uploaded")
+                                    .content(content));
         }
         return operation;
     }

@@ -14,7 +14,24 @@ public record FormDefinition(String id, @Nullable String title, List<FormCompone
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record FormComponent(
-            @Schema(allowableValues = {"textfield", "textarea", "number", "datetime", "select", "radio", "checkbox", "checklist", "taglist", "filepicker", "group", "dynamiclist", "text", "separator"}) String type,
+            @Schema(
+                            allowableValues = {
+                                "textfield",
+                                "textarea",
+                                "number",
+                                "datetime",
+                                "select",
+                                "radio",
+                                "checkbox",
+                                "checklist",
+                                "taglist",
+                                "filepicker",
+                                "group",
+                                "dynamiclist",
+                                "text",
+                                "separator"
+                            })
+                    String type,
             @Nullable String id,
             @Schema(description = "The key of this field's answer in data") @Nullable String key,
             @Schema(description = "The key of a group's or list's answers in data") @Nullable String path,
@@ -24,7 +41,8 @@ public record FormDefinition(String id, @Nullable String title, List<FormCompone
             @Schema(description = "The Markdown of a text view") @Nullable String text,
             @Schema(description = "Leave read-only fields out of a submission") @Nullable Boolean readonly,
             @Nullable Object defaultValue,
-            @Schema(description = "The options of a choice, the most favourable first") @Nullable List<FormOption> values,
+            @Schema(description = "The options of a choice, the most favourable first") @Nullable
+                    List<FormOption> values,
             @Nullable FormValidation validate,
             @Nullable FormCondition conditional,
             @Nullable Integer decimalDigits,
@@ -32,8 +50,10 @@ public record FormDefinition(String id, @Nullable String title, List<FormCompone
             @Nullable Boolean multiple,
             @Nullable Boolean allowAddRemove,
             @Nullable Integer defaultRepetitions,
-            @Schema(description = "Custom properties, such as an example that matches the pattern") @Nullable Map<String, String> properties,
-            @Schema(description = "The fields of a group, or of each row of a list") @Nullable List<FormComponent> components) {}
+            @Schema(description = "Custom properties, such as an example that matches the pattern") @Nullable
+                    Map<String, String> properties,
+            @Schema(description = "The fields of a group, or of each row of a list") @Nullable
+                    List<FormComponent> components) {}
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record FormValidation(
@@ -46,5 +66,6 @@ public record FormDefinition(String id, @Nullable String title, List<FormCompone
             @Nullable String validationType) {}
 
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record FormCondition(@Schema(description = "A FEEL expression that hides the field when it is true") @Nullable String hide) {}
+    record FormCondition(
+            @Schema(description = "A FEEL expression that hides the field when it is true") @Nullable String hide) {}
 }

@@ -28,7 +28,8 @@ import org.springframework.http.HttpStatus;
 @ETagSource("/api/me")
 public class ChangeOwnPassword
         implements InputCommand<ChangeOwnPassword.Session, ChangeOwnPassword.Change, None>,
-                SubjectLoader<ChangeOwnPassword.Session>, Versioned<ChangeOwnPassword.Session> {
+                SubjectLoader<ChangeOwnPassword.Session>,
+                Versioned<ChangeOwnPassword.Session> {
 
     private static final String SESSION = "session";
 

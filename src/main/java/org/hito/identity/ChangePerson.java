@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
         api = "PATCH /api/people/{id:uuid}",
         operation = "people_change",
         customPage = true)
-public class ChangePerson implements InputCommand<PersonId, ChangePerson.PersonChanged, None>, Versioned<PersonId>, InlineEdit<PersonId> {
+public class ChangePerson
+        implements InputCommand<PersonId, ChangePerson.PersonChanged, None>, Versioned<PersonId>, InlineEdit<PersonId> {
 
     /** Null leaves a value unchanged. An empty email or firm removes it. */
     public record PersonChanged(
@@ -65,13 +66,24 @@ public class ChangePerson implements InputCommand<PersonId, ChangePerson.PersonC
                 EditField.of("displayName", "identity.field.displayName", person.displayName()),
                 EditField.of("email", "identity.field.email", person.email()),
                 EditField.choice("roles", "identity.field.roles", person.roles(), "Role"),
-                EditField.of("firm", "identity.field.firm", person.firm() == null ? null : person.firm().name()),
+                EditField.of(
+                        "firm",
+                        "identity.field.firm",
+                        person.firm() == null ? null : person.firm().name()),
                 EditField.of("enabled", "identity.field.enabled", person.enabled()));
     }
 
     @Override
     public ChangeLog changes(PersonId person) {
-        return ChangeLog.of(AuditStream.SYSTEM, "identity.person-changed", "identity.person-enabled", "identity.person-disabled", "identity.role-given", "identity.role-taken", "identity.firm-account-changed").about(person.value());
+        return ChangeLog.of(
+                        AuditStream.SYSTEM,
+                        "identity.person-changed",
+                        "identity.person-enabled",
+                        "identity.person-disabled",
+                        "identity.role-given",
+                        "identity.role-taken",
+                        "identity.firm-account-changed")
+                .about(person.value());
     }
 
     @Override

@@ -25,14 +25,18 @@ import org.hito.platform.web.ApiTag;
         api = "PATCH /api/service-accounts/{id:uuid}",
         customPage = true)
 @ApiTag(ApiSubject.TOKENS)
-public class ChangeServiceAccount implements InputCommand<ServiceAccount, ServiceAccountInput, ServiceAccount>, Versioned<ServiceAccount>, InlineEdit<ServiceAccount> {
+public class ChangeServiceAccount
+        implements InputCommand<ServiceAccount, ServiceAccountInput, ServiceAccount>,
+                Versioned<ServiceAccount>,
+                InlineEdit<ServiceAccount> {
 
     private final ServiceAccountRegister register;
     private final ServiceAccounts accounts;
     private final People people;
     private final ServiceInitiatives initiatives;
 
-    ChangeServiceAccount(ServiceAccountRegister register, ServiceAccounts accounts, People people, ServiceInitiatives initiatives) {
+    ChangeServiceAccount(
+            ServiceAccountRegister register, ServiceAccounts accounts, People people, ServiceInitiatives initiatives) {
         this.register = register;
         this.accounts = accounts;
         this.people = people;
@@ -46,18 +50,31 @@ public class ChangeServiceAccount implements InputCommand<ServiceAccount, Servic
 
     @Override
     public Object state(ServiceAccount account) {
-        return List.of(account.id(), account.name(), new TreeSet<>(account.roles()), new TreeSet<>(account.initiativeIds()), account.enabled());
+        return List.of(
+                account.id(),
+                account.name(),
+                new TreeSet<>(account.roles()),
+                new TreeSet<>(account.initiativeIds()),
+                account.enabled());
     }
 
     @Override
     public List<EditField> fields(ServiceAccount account, Target posted) {
         Map<String, String> names = new HashMap<>();
-        Stream.concat(account.initiatives().stream(), initiatives.search(Objects.toString(posted.parameter("q"), ""), ServiceInitiatives.OFFERED).stream())
+        Stream.concat(
+                        account.initiatives().stream(),
+                        initiatives
+                                .search(Objects.toString(posted.parameter("q"), ""), ServiceInitiatives.OFFERED)
+                                .stream())
                 .forEach(it -> names.put(it.id().toString(), it.name()));
         return List.of(
                 EditField.of("name", "identity.field.name", account.name()),
                 EditField.choice("role", "identity.field.role", account.roles(), "Role"),
-                new EditField("initiatives", "service-account.initiatives", account.initiativeIds(), it -> names.getOrDefault(it, it)),
+                new EditField(
+                        "initiatives",
+                        "service-account.initiatives",
+                        account.initiativeIds(),
+                        it -> names.getOrDefault(it, it)),
                 EditField.of("enabled", "service-account.enabled", account.enabled()));
     }
 

@@ -51,7 +51,9 @@ public class PasswordChange {
             CurrentActor currentActor,
             IdentitySettings settings,
             Clock clock,
-            TransactionTemplate transaction, AccountVersions versions, EntityTags tags) {
+            TransactionTemplate transaction,
+            AccountVersions versions,
+            EntityTags tags) {
         this.people = people;
         this.jdbc = jdbc;
         this.passwords = passwords;

@@ -45,7 +45,8 @@ public class PeopleDirectory {
             FROM person p CROSS JOIN LATERAL (SELECT ' ' || regexp_replace(%s, '[^[:alnum:]]+', ' ', 'g') || ' ' AS names) n
             WHERE n.names LIKE ALL (:parts)
             """
-                    .formatted(SearchWords.plainSql("CASE WHEN p.service THEN p.username || ' ' ELSE '' END || p.display_name"));
+                    .formatted(SearchWords.plainSql(
+                            "CASE WHEN p.service THEN p.username || ' ' ELSE '' END || p.display_name"));
 
     private static final String SEARCHED = SearchWords.plainSql("concat_ws(' ', p.display_name, p.username, p.email)");
 
@@ -101,7 +102,9 @@ public class PeopleDirectory {
 
         /** Whether nothing of it can be changed any more. */
         public boolean erased() {
-            return new PersonView(id, username, displayName, roles, enabled, firm == null ? null : firm.id(), serviceAccount).erased();
+            return new PersonView(
+                            id, username, displayName, roles, enabled, firm == null ? null : firm.id(), serviceAccount)
+                    .erased();
         }
 
         private Listed named(Map<UUID, String> names) {
@@ -118,7 +121,8 @@ public class PeopleDirectory {
                             hasPassword,
                             hasAccountElsewhere,
                             createdAt,
-                            new FirmNames.Firm(firm.id(), names.getOrDefault(firm.id(), "")), serviceAccount);
+                            new FirmNames.Firm(firm.id(), names.getOrDefault(firm.id(), "")),
+                            serviceAccount);
         }
     }
 
@@ -156,7 +160,8 @@ public class PeopleDirectory {
     /** The people and service accounts whose name, user name or email address contains the text. */
     public List<UUID> matching(String text, int limit) {
         requireReader();
-        return jdbc.sql("SELECT p.id FROM person p WHERE " + SEARCHED + " LIKE ALL (:words) ORDER BY lower(p.display_name), p.id LIMIT :limit")
+        return jdbc.sql("SELECT p.id FROM person p WHERE " + SEARCHED
+                        + " LIKE ALL (:words) ORDER BY lower(p.display_name), p.id LIMIT :limit")
                 .param("words", SearchWords.all(text))
                 .param("limit", limit)
                 .query((row, n) -> row.getObject("id", UUID.class))

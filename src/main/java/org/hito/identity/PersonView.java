@@ -13,7 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param service whether this is the account of another system
  */
 public record PersonView(
-        UUID id, String username, String displayName, Set<Role> roles, boolean enabled, @Nullable UUID organisation, boolean service) {
+        UUID id,
+        String username,
+        String displayName,
+        Set<Role> roles,
+        boolean enabled,
+        @Nullable UUID organisation,
+        boolean service) {
 
     public boolean has(Role role) {
         return roles.contains(role);

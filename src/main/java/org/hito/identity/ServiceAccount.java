@@ -7,12 +7,19 @@ import java.util.stream.Collectors;
 
 /** The account of another system. It has no password and acts only through its tokens. */
 public record ServiceAccount(
-        UUID id, String username, String name, Set<Role> roles, List<ServiceInitiatives.ServiceInitiative> initiatives, boolean enabled) {
+        UUID id,
+        String username,
+        String name,
+        Set<Role> roles,
+        List<ServiceInitiatives.ServiceInitiative> initiatives,
+        boolean enabled) {
 
     /** The other roles decide, sign or manage accounts, which only people may do. */
     public static final List<Role> ROLES = List.of(Role.PROFESSIONAL, Role.AUDITOR);
 
     public Set<UUID> initiativeIds() {
-        return initiatives.stream().map(ServiceInitiatives.ServiceInitiative::id).collect(Collectors.toSet());
+        return initiatives.stream()
+                .map(ServiceInitiatives.ServiceInitiative::id)
+                .collect(Collectors.toSet());
     }
 }

@@ -9,5 +9,6 @@ import org.jspecify.annotations.Nullable;
 public record ServiceAccountInput(
         @Schema(description = "Required for a new account", example = "Accounting") @Nullable String name,
         @Schema(description = "PROFESSIONAL, AUDITOR or none") @Nullable Set<Role> roles,
-        @Schema(description = "Where an account with the role PROFESSIONAL may read and record") @Nullable Set<UUID> initiatives,
+        @Schema(description = "Where an account with the role PROFESSIONAL may read and record") @Nullable
+                Set<UUID> initiatives,
         @Schema(description = "Disabling an account revokes its tokens") @Nullable Boolean enabled) {}

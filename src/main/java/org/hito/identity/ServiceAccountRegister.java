@@ -22,7 +22,15 @@ class ServiceAccountRegister {
     private final Trail trail;
     private final Clock clock;
 
-    ServiceAccountRegister(PersonRepository people, PeopleRegister register, ServiceInitiatives initiatives, PersonRules rules, FreeUsername usernames, DemoProfile demo, Trail trail, Clock clock) {
+    ServiceAccountRegister(
+            PersonRepository people,
+            PeopleRegister register,
+            ServiceInitiatives initiatives,
+            PersonRules rules,
+            FreeUsername usernames,
+            DemoProfile demo,
+            Trail trail,
+            Clock clock) {
         this.people = people;
         this.register = register;
         this.initiatives = initiatives;
@@ -39,9 +47,11 @@ class ServiceAccountRegister {
         Values values = validate(input, new Values("", Set.of(), Set.of()));
         // The prefix marks the account wherever the audit log or the API gives a user name.
         String username = usernames.of("service-" + values.name, "service");
-        Person account = new Person(UUID.randomUUID(), username, values.name, null, null, true, demo.on(), clock.instant(), null);
+        Person account = new Person(
+                UUID.randomUUID(), username, values.name, null, null, true, demo.on(), clock.instant(), null);
         account.service = true;
-        trail.record(PeopleRegister.added(PersonRecords.SERVICE_CREATED, account).with("serviceAccount", true));
+        trail.record(
+                PeopleRegister.added(PersonRecords.SERVICE_CREATED, account).with("serviceAccount", true));
         store(account, values, input.enabled());
         return account.id;
     }

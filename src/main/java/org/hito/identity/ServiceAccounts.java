@@ -20,7 +20,12 @@ public class ServiceAccounts implements SubjectLoader<ServiceAccount> {
     private final ServiceInitiatives initiatives;
     private final JdbcClient jdbc;
 
-    ServiceAccounts(People people, PeopleQueries queries, PeopleDirectory directory, ServiceInitiatives initiatives, JdbcClient jdbc) {
+    ServiceAccounts(
+            People people,
+            PeopleQueries queries,
+            PeopleDirectory directory,
+            ServiceInitiatives initiatives,
+            JdbcClient jdbc) {
         this.people = people;
         this.queries = queries;
         this.directory = directory;
@@ -47,7 +52,10 @@ public class ServiceAccounts implements SubjectLoader<ServiceAccount> {
 
     @Override
     public ServiceAccount lock(Target target) {
-        jdbc.sql("SELECT 1 FROM person WHERE id = ? AND service FOR NO KEY UPDATE").param(target.id(NOT_FOUND)).query(Integer.class).list();
+        jdbc.sql("SELECT 1 FROM person WHERE id = ? AND service FOR NO KEY UPDATE")
+                .param(target.id(NOT_FOUND))
+                .query(Integer.class)
+                .list();
         return find(target);
     }
 
@@ -59,7 +67,13 @@ public class ServiceAccounts implements SubjectLoader<ServiceAccount> {
     private List<ServiceAccount> withInitiatives(List<PersonView> accounts) {
         var assigned = initiatives.of(accounts.stream().map(PersonView::id).toList());
         return accounts.stream()
-                .map(it -> new ServiceAccount(it.id(), it.username(), it.displayName(), it.roles(), assigned.getOrDefault(it.id(), List.of()), it.enabled()))
+                .map(it -> new ServiceAccount(
+                        it.id(),
+                        it.username(),
+                        it.displayName(),
+                        it.roles(),
+                        assigned.getOrDefault(it.id(), List.of()),
+                        it.enabled()))
                 .toList();
     }
 }

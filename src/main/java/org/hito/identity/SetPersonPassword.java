@@ -24,7 +24,8 @@ import org.springframework.http.HttpStatus;
         customPage = true,
         transactional = false)
 @ETagSource("/api/people/{id}")
-public class SetPersonPassword implements InputCommand<PersonId, SetPersonPassword.NewPassword, None>, Versioned<PersonId> {
+public class SetPersonPassword
+        implements InputCommand<PersonId, SetPersonPassword.NewPassword, None>, Versioned<PersonId> {
 
     public record NewPassword(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String password) {}
 

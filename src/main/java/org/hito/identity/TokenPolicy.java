@@ -43,9 +43,12 @@ public class TokenPolicy {
 
     public Options options(PersonView owner) {
         LocalDate usual = calendar.dayOf(clock.instant().plus(settings.tokenLifetime()));
-        LocalDate last = calendar.dayOf(clock.instant().plus(settings.tokenMaxLifetime())).minusDays(1);
+        LocalDate last = calendar.dayOf(clock.instant().plus(settings.tokenMaxLifetime()))
+                .minusDays(1);
         return new Options(
-                Stream.of(TokenScope.values()).filter(it -> it.permission(owner).isGranted()).toList(),
+                Stream.of(TokenScope.values())
+                        .filter(it -> it.permission(owner).isGranted())
+                        .toList(),
                 usual.isAfter(last) ? last : usual,
                 last);
     }
@@ -94,7 +97,8 @@ public class TokenPolicy {
             return now.plus(settings.tokenLifetime());
         }
         try {
-            Instant chosen = sent.contains(":") ? OffsetDateTime.parse(sent).toInstant() : calendar.endOf(LocalDate.parse(sent));
+            Instant chosen =
+                    sent.contains(":") ? OffsetDateTime.parse(sent).toInstant() : calendar.endOf(LocalDate.parse(sent));
             if (!chosen.isAfter(now)) {
                 check.refuse("expiresAt", "min");
             } else if (chosen.isAfter(now.plus(settings.tokenMaxLifetime()))) {
@@ -107,14 +111,20 @@ public class TokenPolicy {
         }
     }
 
-    private static @Nullable List<String> topics(@Nullable List<@Nullable String> sent, TokenScope scope, PersonRules.Check check) {
+    private static @Nullable List<String> topics(
+            @Nullable List<@Nullable String> sent, TokenScope scope, PersonRules.Check check) {
         if (sent == null) {
             return null;
         }
-        List<String> topics = sent.stream().map(it -> Objects.toString(it, "").strip()).distinct().toList();
+        List<String> topics = sent.stream()
+                .map(it -> Objects.toString(it, "").strip())
+                .distinct()
+                .toList();
         if (scope != TokenScope.WORKER) {
             check.refuse("topics", "hidden");
-        } else if (topics.isEmpty() || topics.size() > MAX_TOPICS || !topics.stream().allMatch(TokenPolicy::isTopic)) {
+        } else if (topics.isEmpty()
+                || topics.size() > MAX_TOPICS
+                || !topics.stream().allMatch(TokenPolicy::isTopic)) {
             check.refuse("topics", "pattern", MAX_TOPICS, MAX_TOPIC);
         }
         return topics;

@@ -22,7 +22,8 @@ class TokenRecords implements RecordDeclaration {
 
     private static final String NAME = "token";
     private static final String PAGE = "/tokens";
-    private static final List<String> FIELDS = List.of("owner", "tokenName", "tokenScope", "tokenExpiry", "tokenTopics");
+    private static final List<String> FIELDS =
+            List.of("owner", "tokenName", "tokenScope", "tokenExpiry", "tokenTopics");
 
     private final TrailedRows rows;
 
@@ -34,7 +35,9 @@ class TokenRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of(NAME, "access_token")
                 .events(MADE, ISSUED, REVOKED)
-                .shownOn(page -> page.equals(PAGE) ? Optional.of(new Summary(Set.of(AuditStream.SYSTEM), Set.of(NAME), it -> true, false)) : Optional.empty())
+                .shownOn(page -> page.equals(PAGE)
+                        ? Optional.of(new Summary(Set.of(AuditStream.SYSTEM), Set.of(NAME), it -> true, false))
+                        : Optional.empty())
                 // Tokens have no earlier versions.
                 .comparedBy(() -> PastMoment.read() == null ? List.of(comparison()) : List.of()));
     }
@@ -55,7 +58,9 @@ class TokenRecords implements RecordDeclaration {
                                   expires_at AS "tokenExpiry", to_json(topics) AS "tokenTopics:json"
                                 FROM access_token
                                 """),
-                        (event, value) -> event.equals(REVOKED) ? Comparison.NOTHING : Comparison.Reading.unlessErased(event, value))
+                        (event, value) -> event.equals(REVOKED)
+                                ? Comparison.NOTHING
+                                : Comparison.Reading.unlessErased(event, value))
                 .since(FIELDS.toArray(String[]::new))
                 .alwaysEntered();
     }

@@ -11,9 +11,19 @@ import org.jspecify.annotations.Nullable;
 /** What a user asks of a new token. Every field is optional. */
 public record TokenRequest(
         @Schema(description = "What the token is for", example = "Power BI") @Nullable String name,
-        @Schema(description = "WRITE if absent", allowableValues = {"READ", "WRITE", "WORKER"}) @Nullable String scope,
-        @Schema(description = "A timestamp with an offset, or the last valid day. By default 30 days from now, and at most 366") @Nullable String expiresAt,
-        @Schema(description = "The topics of a WORKER token; every topic if absent") @Nullable List<@Nullable String> topics,
-        @Schema(description = "For administrators: the service account that will own the token") @Nullable UUID serviceAccount,
+        @Schema(
+                        description = "WRITE if absent",
+                        allowableValues = {"READ", "WRITE", "WORKER"})
+                @Nullable
+                String scope,
+        @Schema(
+                        description =
+                                "A timestamp with an offset, or the last valid day. By default 30 days from now, and at most 366")
+                @Nullable
+                String expiresAt,
+        @Schema(description = "The topics of a WORKER token; every topic if absent") @Nullable
+                List<@Nullable String> topics,
+        @Schema(description = "For administrators: the service account that will own the token") @Nullable
+                UUID serviceAccount,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

@@ -14,11 +14,12 @@ public enum TokenScope {
 
     /** Whether the owner may have such a token. It is checked on every use too, because roles change. */
     public Permission permission(PersonView owner) {
-        boolean allowed = switch (this) {
-            case READ -> true;
-            case WRITE -> !owner.service() || owner.has(Role.PROFESSIONAL);
-            case WORKER -> owner.service() || owner.has(Role.ADMINISTRATOR);
-        };
+        boolean allowed =
+                switch (this) {
+                    case READ -> true;
+                    case WRITE -> !owner.service() || owner.has(Role.PROFESSIONAL);
+                    case WORKER -> owner.service() || owner.has(Role.ADMINISTRATOR);
+                };
         return Permission.granted().unless(!allowed, () -> new NotAllowed("problem.token-scope." + this));
     }
 }

@@ -108,7 +108,8 @@ public class Tokens {
     @Transactional
     public Made make(UUID issuer, TokenTerms terms) {
         // The audit entry must have the precision of the column.
-        Made made = new Made(UUID.randomUUID(), SecretToken.random(), terms.expiresAt().truncatedTo(ChronoUnit.MICROS));
+        Made made = new Made(
+                UUID.randomUUID(), SecretToken.random(), terms.expiresAt().truncatedTo(ChronoUnit.MICROS));
         List<String> topics = terms.topics();
         jdbc.sql(
                         """
@@ -162,9 +163,12 @@ public class Tokens {
         List<Listed> rows = valid(
                 "AND (t.expires_at, t.id) > (:expiry, :id) ORDER BY t.expires_at, t.id LIMIT :limit",
                 Map.of(
-                        "expiry", PeopleQueries.utc(cursor == null ? clock.instant() : cursor.instant(0)),
-                        "id", cursor == null ? new UUID(0, 0) : cursor.id(1),
-                        "limit", limit + 1));
+                        "expiry",
+                        PeopleQueries.utc(cursor == null ? clock.instant() : cursor.instant(0)),
+                        "id",
+                        cursor == null ? new UUID(0, 0) : cursor.id(1),
+                        "limit",
+                        limit + 1));
         return PageOf.cut(rows, limit, it -> Cursor.of(it.expiresAt, it.id));
     }
 

@@ -18,7 +18,10 @@ public final class InitiativeLiveTables {
 
     /** An administrator gets only the reference and the name, because the row {@code i} is joined for other readers only. */
     public static LiveTable initiatives(People people) {
-        return LiveTable.of("initiatives", "initiative it LEFT JOIN initiative i ON i.id = it.id AND " + InitiativeAccess.SEEN, "/initiatives/{it.id}")
+        return LiveTable.of(
+                        "initiatives",
+                        "initiative it LEFT JOIN initiative i ON i.id = it.id AND " + InitiativeAccess.SEEN,
+                        "/initiatives/{it.id}")
                 .visibleIf(scope -> people.current().has(Role.ADMINISTRATOR) ? "true" : scope.sees("it.id"))
                 .filteredBy("it.id = :initiative")
                 .text("reference", "it.reference")
@@ -29,7 +32,9 @@ public final class InitiativeLiveTables {
                 .text("economicActivity", "i.economic_activity")
                 .text("activityName", "i.activity_name")
                 .text("territory", "i.territory")
-                .flag("late", "(SELECT bool_or(%s) FROM initiative_milestone it WHERE it.initiative = i.id)".formatted(LATE))
+                .flag(
+                        "late",
+                        "(SELECT bool_or(%s) FROM initiative_milestone it WHERE it.initiative = i.id)".formatted(LATE))
                 .date("launchedOn", "i.launched_on")
                 .date("heldUntil", "i.held_until")
                 .time("registeredAt", "i.registered_at")
@@ -37,14 +42,18 @@ public final class InitiativeLiveTables {
     }
 
     public static LiveTable milestones() {
-        return LiveTable.of("milestones", "initiative_milestone it JOIN initiative i ON i.id = it.initiative", "/initiatives/{i.id}")
+        return LiveTable.of(
+                        "milestones",
+                        "initiative_milestone it JOIN initiative i ON i.id = it.initiative",
+                        "/initiatives/{i.id}")
                 .keyedByText("concat(it.initiative, '-', it.position + 1)")
                 .initiative("it.initiative")
                 .integer("number", "it.position + 1")
                 .code("phase", "it.phase", "Phase")
                 .code("status", "it.status", "status")
                 .integer("submissions", "it.round")
-                .date("firstPlanned",
+                .date(
+                        "firstPlanned",
                         """
                         coalesce((SELECT c.day_before FROM initiative_plan_change c
                           WHERE c.initiative = it.initiative AND c.phase = it.phase ORDER BY c.id LIMIT 1), it.planned)

@@ -44,7 +44,6 @@ class InitiativeRecords implements RecordDeclaration, LoggedReads {
     }
 
     private static PublishedEvents initiativeEvents() {
-        return PublishedEvents.of("initiative", "/initiatives/{initiative}")
-                .on("registered", "initiative.registered");
+        return PublishedEvents.of("initiative", "/initiatives/{initiative}").on("registered", "initiative.registered");
     }
 }

@@ -35,7 +35,8 @@ class ServiceMemberships implements ServiceInitiatives {
     @Override
     public Map<UUID, List<ServiceInitiative>> of(Collection<UUID> accounts) {
         record Membership(UUID person, ServiceInitiative initiative) {}
-        return jdbc.sql(
+        return jdbc
+                .sql(
                         """
                         SELECT m.person, i.id AS initiative_id, i.name AS initiative_name
                         FROM initiative_member m JOIN initiative i ON i.id = m.initiative
@@ -45,13 +46,15 @@ class ServiceMemberships implements ServiceInitiatives {
                 .query(Rows.of(Membership.class))
                 .list()
                 .stream()
-                .collect(Collectors.groupingBy(Membership::person, Collectors.mapping(Membership::initiative, Collectors.toList())));
+                .collect(Collectors.groupingBy(
+                        Membership::person, Collectors.mapping(Membership::initiative, Collectors.toList())));
     }
 
     @Override
     public List<ServiceInitiative> search(String words, int limit) {
-        return jdbc.sql("SELECT id, name FROM initiative WHERE %s LIKE ALL (:words) ORDER BY lower(name), id LIMIT :limit"
-                        .formatted(SearchWords.plainSql("name || ' ' || reference")))
+        return jdbc.sql(
+                        "SELECT id, name FROM initiative WHERE %s LIKE ALL (:words) ORDER BY lower(name), id LIMIT :limit"
+                                .formatted(SearchWords.plainSql("name || ' ' || reference")))
                 .param("words", SearchWords.all(words))
                 .param("limit", limit)
                 .query(Rows.of(ServiceInitiative.class))
@@ -65,7 +68,9 @@ class ServiceMemberships implements ServiceInitiatives {
 
     @Override
     public void assign(UUID account, Set<UUID> wanted) {
-        Set<UUID> held = team.membershipsOf(account).stream().map(Team.Member::initiative).collect(Collectors.toSet());
+        Set<UUID> held = team.membershipsOf(account).stream()
+                .map(Team.Member::initiative)
+                .collect(Collectors.toSet());
         Stream.concat(held.stream(), wanted.stream())
                 .filter(it -> held.contains(it) != wanted.contains(it))
                 .sorted()

@@ -69,7 +69,9 @@ class TeamPlaces implements SeatsToFill {
 
     @Override
     public void give(UUID seat, UUID person) {
-        places().filter(it -> it.id().equals(seat)).findFirst().ifPresent(it -> join(it.initiative(), person, it.role()));
+        places().filter(it -> it.id().equals(seat))
+                .findFirst()
+                .ifPresent(it -> join(it.initiative(), person, it.role()));
     }
 
     @Override

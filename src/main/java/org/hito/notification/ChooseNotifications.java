@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
         notice = "notification.choices.saved",
         back = "/me/notifications")
 public class ChooseNotifications
-        implements InputCommand<None, ChooseNotifications.Wanted, None>, ApiView<None, Choices.NotificationChoices>, Versioned<None>, InlineEdit<None> {
+        implements InputCommand<None, ChooseNotifications.Wanted, None>,
+                ApiView<None, Choices.NotificationChoices>,
+                Versioned<None>,
+                InlineEdit<None> {
 
     /**
      * @param language es or en; null leaves it unchanged
@@ -63,7 +66,9 @@ public class ChooseNotifications
 
     public List<EditField> fields(Choices.NotificationChoices mine) {
         List<EditField> fields = new ArrayList<>();
-        mine.kinds().forEach(it -> fields.add(EditField.choice(it.kind(), "NoticeKind." + it.kind(), it.frequency(), "Frequency")));
+        mine.kinds()
+                .forEach(it -> fields.add(
+                        EditField.choice(it.kind(), "NoticeKind." + it.kind(), it.frequency(), "Frequency")));
         fields.add(EditField.choice("language", "notification.choices.language", mine.language(), "platform.language"));
         return fields;
     }

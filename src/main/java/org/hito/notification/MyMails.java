@@ -34,7 +34,10 @@ public class MyMails {
      * lifetime. Only the demonstration, whose passwords are public, shows it to WRITE tokens.
      */
     public String textForApi(Mail mail) {
-        boolean showsLinks = demonstration && TokenGrant.current().filter(it -> it.scope() == TokenScope.WRITE).isPresent();
+        boolean showsLinks = demonstration
+                && TokenGrant.current()
+                        .filter(it -> it.scope() == TokenScope.WRITE)
+                        .isPresent();
         return mail.kind().equals(Mail.ACCOUNT) && !showsLinks ? "" : mail.plain();
     }
 

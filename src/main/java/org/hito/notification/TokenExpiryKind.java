@@ -29,7 +29,13 @@ class TokenExpiryKind implements NoticeKind {
     private final Moments moments;
     private final TransactionTemplate transaction;
 
-    TokenExpiryKind(Tokens tokens, People people, Outbox outbox, Notices notices, Moments moments, TransactionTemplate transaction) {
+    TokenExpiryKind(
+            Tokens tokens,
+            People people,
+            Outbox outbox,
+            Notices notices,
+            Moments moments,
+            TransactionTemplate transaction) {
         this.tokens = tokens;
         this.people = people;
         this.outbox = outbox;
@@ -54,9 +60,19 @@ class TokenExpiryKind implements NoticeKind {
         transaction.executeWithoutResult(status -> tokens.claimExpiring().forEach(token -> {
             String id = token.id().toString();
             notices.putLatest(
-                    recipients(token).stream().map(it -> Notices.key("person", it)).toList(),
+                    recipients(token).stream()
+                            .map(it -> Notices.key("person", it))
+                            .toList(),
                     NOTICE,
-                    Map.of("token", id, "name", token.label(), "owner", token.owner().name(), "until", token.expiresAt().toString()),
+                    Map.of(
+                            "token",
+                            id,
+                            "name",
+                            token.label(),
+                            "owner",
+                            token.owner().name(),
+                            "until",
+                            token.expiresAt().toString()),
                     path(token),
                     token.expiresAt());
             outbox.putForEveryone(this, id, Map.of());

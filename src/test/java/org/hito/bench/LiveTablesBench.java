@@ -53,15 +53,18 @@ class LiveTablesBench {
                 INSERT INTO results_measurement (id, indicator, series, value, on_day, source, recorded_by, recorded_at)
                 SELECT gen_random_uuid(), i.id, 1, n, DATE '1950-01-01' + n, md5(n::text), i.responsible, now()
                 FROM generate_series(1, ?) n, (SELECT * FROM results_indicator LIMIT 4) i
-                """, ROWS / 4);
+                """,
+                ROWS / 4);
         jdbc.update(
                 """
                 INSERT INTO project_spending (id, project, amount, spent_on, concept, evidence, recorded_by, recorded_at)
                 SELECT gen_random_uuid(), p.id, n, current_date, md5(n::text), '[]', p.proposer, now()
                 FROM generate_series(1, ?) n, (SELECT * FROM project LIMIT 1) p
-                """, ROWS);
+                """,
+                ROWS);
 
-        try (Connection owner = database.connect(); Statement statement = owner.createStatement()) {
+        try (Connection owner = database.connect();
+                Statement statement = owner.createStatement()) {
             statement.execute("ANALYZE results_measurement, project_spending");
         }
 
@@ -99,7 +102,8 @@ class LiveTablesBench {
                 during.add(liveHeap());
             }
         }
-        System.out.printf("%s: %d MB in %d ms; heap %d MB before, %s MB during%n", file, size / MEGABYTE, millis, before, during);
+        System.out.printf(
+                "%s: %d MB in %d ms; heap %d MB before, %s MB during%n", file, size / MEGABYTE, millis, before, during);
         assertThat(size).as("at least an id for each row").isGreaterThan(ROWS * 16L);
         assertThat(Collections.max(during)).isLessThan(before + 20);
     }

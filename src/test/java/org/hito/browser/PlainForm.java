@@ -112,7 +112,9 @@ final class PlainForm {
     /** What a browser would send, without files and buttons. */
     MultiValueMap<String, String> parameters() {
         MultiValueMap<String, String> parameters = new LinkedMultiValueMap<>();
-        fields.stream().filter(it -> it.on && !it.type.equals("file")).forEach(it -> parameters.add(it.name(), it.value));
+        fields.stream()
+                .filter(it -> it.on && !it.type.equals("file"))
+                .forEach(it -> parameters.add(it.name(), it.value));
         return parameters;
     }
 

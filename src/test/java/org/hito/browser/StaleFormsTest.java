@@ -107,12 +107,20 @@ class StaleFormsTest {
         CreationScene.Stage stage = creation.registered();
         UUID user = stage.director();
         String path = "/initiatives/" + stage.initiative() + "/dossier/register-initiative/correction";
-        PlainForm mine = open(user, path).fill("territory", "Quindío").fill("correctionGrounds", "Faltaba el territorio");
-        submit(302, user, open(user, path).fill("activityName", "Cafés especiales").fill("correctionGrounds", "Otro nombre de actividad"));
+        PlainForm mine =
+                open(user, path).fill("territory", "Quindío").fill("correctionGrounds", "Faltaba el territorio");
+        submit(
+                302,
+                user,
+                open(user, path)
+                        .fill("activityName", "Cafés especiales")
+                        .fill("correctionGrounds", "Otro nombre de actividad"));
 
         submit(302, user, form(submit(409, user, mine), path));
 
-        assertThat(values(open(user, path))).containsEntry("territory", "Quindío").containsEntry("activityName", "Cafés especiales");
+        assertThat(values(open(user, path)))
+                .containsEntry("territory", "Quindío")
+                .containsEntry("activityName", "Cafés especiales");
     }
 
     @Test
@@ -120,15 +128,25 @@ class StaleFormsTest {
         CouncilScene.Before council = councils.council(3);
         String body = "/bodies/" + council.body();
         conflictsOnce(council.admin(), body, "/rule", "workingDaysOpen", "12", "13");
-        conflictsOnce(council.admin(), body, "/seats/" + council.seats().get(2) + "/holder", "person",
-                "one-" + community.person("one", null), "other-" + community.person("other", null));
+        conflictsOnce(
+                council.admin(),
+                body,
+                "/seats/" + council.seats().get(2) + "/holder",
+                "person",
+                "one-" + community.person("one", null),
+                "other-" + community.person("other", null));
         conflictsOnce(council.chair(), "/rounds/" + councils.last(council).id(), "/deadline", "time", "08:00", "09:00");
 
         councils.strategic(council, "Prioridades del año");
-        String secretary = people.find(councils.secretary(council)).orElseThrow().username();
+        String secretary =
+                people.find(councils.secretary(council)).orElseThrow().username();
         PlainForm convene = open(council.chair(), body + "/sessions/new").fill("secretary", secretary);
-        submit(302, council.chair(), convene.fill("minutes", "90").fill("place", "Sala 1").choose("mode", "MIXED"));
-        String sessions = Answer.of(mvc, 200, get("/api/sessions?body=" + council.body()).with(as.person(council.chair())));
+        submit(
+                302,
+                council.chair(),
+                convene.fill("minutes", "90").fill("place", "Sala 1").choose("mode", "MIXED"));
+        String sessions =
+                Answer.of(mvc, 200, get("/api/sessions?body=" + council.body()).with(as.person(council.chair())));
         String session = "/sessions/" + JsonPath.read(sessions, "$.items[0].id");
         conflictsOnce(council.chair(), session, "/move", "place", "Sala 2", "Sala 3");
         conflictsOnce(council.chair(), session + "/agenda", "", "presenter-1", "Ana", "Luis");
@@ -137,14 +155,17 @@ class StaleFormsTest {
     @Test
     void commandsThatEditARecordDeclareIt() {
         assertThat(commands.all())
-                .filteredOn(it -> it.page() != null && !(it.command() instanceof Edit || it.command() instanceof ButtonCommand))
+                .filteredOn(it ->
+                        it.page() != null && !(it.command() instanceof Edit || it.command() instanceof ButtonCommand))
                 .extracting(it -> it.type().getSimpleName())
                 .filteredOn(it -> it.matches("(Change|Correct|Edit|Replace|Update)[A-Z].*"))
                 .as("these add a record, show no stored value, or are checked by the settings page")
-                .containsExactlyInAnyOrder("ChangeBaseline", "CorrectMinutes", "ChangeOwnPassword", "ChangeCommunitySetting");
+                .containsExactlyInAnyOrder(
+                        "ChangeBaseline", "CorrectMinutes", "ChangeOwnPassword", "ChangeCommunitySetting");
     }
 
-    private void conflictsOnce(UUID user, String page, String suffix, String field, String first, String second) throws Exception {
+    private void conflictsOnce(UUID user, String page, String suffix, String field, String first, String second)
+            throws Exception {
         String opened = Answer.of(mvc, 200, get(page).with(as.visitor(user)));
         submit(302, user, form(opened, page + suffix).fill(field, first));
 
@@ -156,7 +177,9 @@ class StaleFormsTest {
 
     private String actorForm(UUID user) {
         String actor = "{\"data\":{\"name\":\"%s\",\"kind\":\"PUBLIC_NATIONAL\"}}".formatted(UUID.randomUUID());
-        return "/actors/" + JsonPath.read(Answer.of(mvc, 201, post("/api/actors").with(as.person(user)), actor), "$.id") + "/change";
+        return "/actors/"
+                + JsonPath.read(Answer.of(mvc, 201, post("/api/actors").with(as.person(user)), actor), "$.id")
+                + "/change";
     }
 
     private PlainForm open(UUID user, String path) throws Exception {

@@ -137,7 +137,11 @@ class ConditionalWritesTest {
 
         String body = "/api/bodies/" + council.body();
         String seat = body + "/seats/" + council.seats().get(1);
-        honours(council.admin(), body + "/settings", body, rule().put("substitutes", true).put("noticeDays", 9));
+        honours(
+                council.admin(),
+                body + "/settings",
+                body,
+                rule().put("substitutes", true).put("noticeDays", 9));
         honours(council.admin(), seat + "/holder", body, Map.of("person", username()));
         honours(council.admin(), seat + "/substitute", body, Map.of("person", username()));
     }
@@ -162,7 +166,8 @@ class ConditionalWritesTest {
         send(admin, request(HttpMethod.DELETE, group), Map.of());
 
         // Other tests share the settings, so this one writes the value that is set already.
-        JsonNode setting = json.readTree(Answer.of(mvc, 200, get("/api/community").with(as.person(admin))))
+        JsonNode setting = json.readTree(
+                        Answer.of(mvc, 200, get("/api/community").with(as.person(admin))))
                 .path("settings")
                 .valueStream()
                 .filter(it -> it.path("kind").asString().equals("CHOICE"))
@@ -203,8 +208,10 @@ class ConditionalWritesTest {
     void accessIsCheckedBeforeTheTag() throws Exception {
         UUID user = community.person("director", "DIRECTOR");
 
-        assertThat(status(user, "/api/actors/" + UUID.randomUUID(), STALE, newActor())).isEqualTo(404);
-        assertThat(status(community.person("auditor", "AUDITOR"), actor(user), STALE, newActor())).isEqualTo(403);
+        assertThat(status(user, "/api/actors/" + UUID.randomUUID(), STALE, newActor()))
+                .isEqualTo(404);
+        assertThat(status(community.person("auditor", "AUDITOR"), actor(user), STALE, newActor()))
+                .isEqualTo(403);
     }
 
     @Test
@@ -253,23 +260,31 @@ class ConditionalWritesTest {
     }
 
     private String tag(UUID user, String path) throws Exception {
-        String tag = mvc.perform(get(path).with(as.person(user))).andReturn().getResponse().getHeader("ETag");
+        String tag = mvc.perform(get(path).with(as.person(user)))
+                .andReturn()
+                .getResponse()
+                .getHeader("ETag");
         assertThat(tag).as(path).matches("\"\\w+\"");
         return tag;
     }
 
     private int status(UUID user, String path, String ifMatch, Object body) throws Exception {
-        return perform(user, put(path).header("If-Match", ifMatch), body).getResponse().getStatus();
+        return perform(user, put(path).header("If-Match", ifMatch), body)
+                .getResponse()
+                .getStatus();
     }
 
-    private MockHttpServletResponse send(UUID user, MockHttpServletRequestBuilder request, Object body) throws Exception {
+    private MockHttpServletResponse send(UUID user, MockHttpServletRequestBuilder request, Object body)
+            throws Exception {
         MockHttpServletResponse response = perform(user, request, body).getResponse();
         assertThat(response.getStatus()).as(response.getContentAsString()).isBetween(200, 204);
         return response;
     }
 
     private MvcResult perform(UUID user, MockHttpServletRequestBuilder request, Object body) throws Exception {
-        return mvc.perform(request.with(as.person(user)).contentType("application/json").content(json.writeValueAsString(body)))
+        return mvc.perform(request.with(as.person(user))
+                        .contentType("application/json")
+                        .content(json.writeValueAsString(body)))
                 .andReturn();
     }
 

@@ -53,7 +53,8 @@ class FormVersionTest {
     }
 
     private static FormVersion opened(String values) {
-        return FormVersion.parse(FormVersion.of(json(values).properties()).toString()).orElseThrow();
+        return FormVersion.parse(FormVersion.of(json(values).properties()).toString())
+                .orElseThrow();
     }
 
     private static JsonNode json(String text) {

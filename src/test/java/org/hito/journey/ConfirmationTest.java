@@ -89,9 +89,9 @@ class ConfirmationTest extends ProjectJourney {
         String form = page.substring(start, page.indexOf("</form>", start));
         assertThat(form).contains("action=\"" + path + "\"", "name=\"_csrf\"", "name=\"_confirmed\" value=\"true\"");
         String[] fields = HIDDEN.matcher(form)
-                        .results()
-                        .flatMap(it -> Stream.of(it.group(1), HtmlUtils.htmlUnescape(it.group(2))))
-                        .toArray(String[]::new);
+                .results()
+                .flatMap(it -> Stream.of(it.group(1), HtmlUtils.htmlUnescape(it.group(2))))
+                .toArray(String[]::new);
         submitPage(302, path, fields);
         submitPage(302, path, fields);
     }

@@ -66,7 +66,8 @@ class GeneratedClientIT {
     private String node(Path script) throws Exception {
         Path output = folder.resolve("output.txt");
         Path errors = folder.resolve("errors.txt");
-        ProcessBuilder builder = new ProcessBuilder("node", script.toAbsolutePath().toString())
+        ProcessBuilder builder = new ProcessBuilder(
+                        "node", script.toAbsolutePath().toString())
                 .directory(folder.toFile())
                 .redirectOutput(output.toFile())
                 .redirectError(errors.toFile());
@@ -74,7 +75,9 @@ class GeneratedClientIT {
         builder.environment().remove("FORCE_COLOR");
         Process process = builder.start();
         try {
-            assertThat(process.waitFor(5, TimeUnit.MINUTES)).as("%s ends", script).isTrue();
+            assertThat(process.waitFor(5, TimeUnit.MINUTES))
+                    .as("%s ends", script)
+                    .isTrue();
             assertThat(process.exitValue()).as("%s", Files.readString(errors)).isZero();
             return Files.readString(output);
         } finally {

@@ -71,8 +71,9 @@ final class InterfaceBreaks {
             String in = parameter.path("in").asString() + " ";
             JsonNode schema = resolved(document, parameter.path("schema"));
             if (schema.has("properties")) {
-                schema.path("properties").forEachEntry((name, field) ->
-                        sent.put(in + name, JsonNodeFactory.instance.objectNode().set("schema", field)));
+                schema.path("properties")
+                        .forEachEntry((name, field) -> sent.put(
+                                in + name, JsonNodeFactory.instance.objectNode().set("schema", field)));
             } else if (!schema.findValuesAsString("format").contains("binary")) {
                 sent.put(in + parameter.path("name").asString(), parameter);
             }
@@ -169,7 +170,8 @@ final class InterfaceBreaks {
                 continue; // any further field is allowed
             }
             if (!sent && before.has(part) && now.has("properties") && !now.has(part)) {
-                now.path("properties").forEachEntry((name, it) -> schema(place + "." + name, before.path(part), it, false));
+                now.path("properties")
+                        .forEachEntry((name, it) -> schema(place + "." + name, before.path(part), it, false));
             } else if (wide.has(part) && isThere(narrow.path(part), place + " " + part)) {
                 schema(place + "[]", before.path(part), now.path(part), sent);
             }

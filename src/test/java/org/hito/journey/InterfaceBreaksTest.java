@@ -14,10 +14,14 @@ class InterfaceBreaksTest {
 
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final JsonNode CURRENT = JSON.readTree(Path.of("src/docs/openapi.json"));
-    private static final JsonNode RELEASED = JSON.readTree(Path.of("src/test/resources/released/18e81ffd/openapi.json"));
+    private static final JsonNode RELEASED =
+            JSON.readTree(Path.of("src/test/resources/released/18e81ffd/openapi.json"));
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             /paths/~1api~1me/get/operationId                        | "me"               | another operation id
             /paths/~1api~1me/get/responses/200/content              | {"text/csv":{}}    | */* is gone
             /paths/~1api~1projects/get/parameters                   | []                 | query stage is gone
@@ -31,7 +35,10 @@ class InterfaceBreaksTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             /components/schemas/TaskView/properties/name/type | ["string","null"] | .name may be null now
             /components/schemas/TaskView/required             | []                | .name may be missing now
             /components/schemas/SentAct/properties/until/type | "string"          | .until no longer accepts null

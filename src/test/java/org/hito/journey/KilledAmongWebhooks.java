@@ -17,8 +17,8 @@ class KilledAmongWebhooks {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /** Leaves out organisations, of which the test imports thousands. */
-    private static final List<String> TYPES =
-            List.of("hito.initiative.*", "hito.task.*", "hito.project.*", "hito.gate.*", "hito.vote.*", "hito.milestone.*");
+    private static final List<String> TYPES = List.of(
+            "hito.initiative.*", "hito.task.*", "hito.project.*", "hito.gate.*", "hito.vote.*", "hito.milestone.*");
 
     private final ApiClient client;
     private final WebhookReceiver receiver;
@@ -30,7 +30,11 @@ class KilledAmongWebhooks {
         this.client = client;
         this.receiver = receiver;
         receiver.goDown();
-        secret = client.post("admin", "/api/webhooks", Map.of("url", receiver.url(), "types", TYPES)).must(201).body().path("secret").asString();
+        secret = client.post("admin", "/api/webhooks", Map.of("url", receiver.url(), "types", TYPES))
+                .must(201)
+                .body()
+                .path("secret")
+                .asString();
         // Skips the events of the demonstration.
         pollFeed();
     }
@@ -47,9 +51,15 @@ class KilledAmongWebhooks {
 
     void mustHaveEveryEvent() throws Exception {
         List<JsonNode> events = pollFeed();
-        assertThat(events).extracting(it -> it.path("type").asString()).contains("hito.task.completed", "hito.vote.closed");
-        await().atMost(PATIENCE).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1)).untilAsserted(() ->
-                assertThat(receiver.requests().stream().skip(lostRequests).map(Request::json)).containsAll(events));
+        assertThat(events)
+                .extracting(it -> it.path("type").asString())
+                .contains("hito.task.completed", "hito.vote.closed");
+        await().atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(
+                                receiver.requests().stream().skip(lostRequests).map(Request::json))
+                        .containsAll(events));
         List<Request> requests = receiver.requests();
         requests.get(requests.size() - 1).verify(secret);
     }
@@ -58,7 +68,9 @@ class KilledAmongWebhooks {
         List<JsonNode> events = new ArrayList<>();
         JsonNode page;
         do {
-            page = client.get("auditor", "/api/events?limit=200&types=" + String.join(",", TYPES) + "&after=" + cursor).must(200).body();
+            page = client.get("auditor", "/api/events?limit=200&types=" + String.join(",", TYPES) + "&after=" + cursor)
+                    .must(200)
+                    .body();
             page.path("items").forEach(events::add);
             cursor = page.path("next").asString();
         } while (!page.path("items").isEmpty());

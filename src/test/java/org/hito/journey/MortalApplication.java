@@ -58,7 +58,10 @@ class MortalApplication implements AutoCloseable {
     void start() throws IOException, InterruptedException {
         if (running == null || !running.isAlive()) {
             running = ChildJvm.start(
-                    HitoApplication.class, "--server.port=" + port, "--hito.network.private-addresses=true", "--hito.data-dir=" + folder.resolve("data"));
+                    HitoApplication.class,
+                    "--server.port=" + port,
+                    "--hito.network.private-addresses=true",
+                    "--hito.data-dir=" + folder.resolve("data"));
             running.awaitLine("Hito is ready");
         }
     }

@@ -102,9 +102,14 @@ public final class ReadablePaths {
             case "initiatives" -> initiatives();
             case "tasks" -> ids("SELECT id FROM inbox_task ORDER BY state DESC, id");
             case "forms" -> List.of("register-initiative", "vote-on-milestone", "nothing");
-            case "tables" -> client.get("auditor", "/api/tables").must(200).body().path("items").valueStream()
-                    .map(it -> it.path("name").asString())
-                    .toList();
+            case "tables" ->
+                client.get("auditor", "/api/tables")
+                        .must(200)
+                        .body()
+                        .path("items")
+                        .valueStream()
+                        .map(it -> it.path("name").asString())
+                        .toList();
             case "audit" -> List.of("system", "nothing");
             case "models" -> ids("SELECT DISTINCT key_ FROM act_re_procdef");
             case "incidents" -> ids("SELECT id_ FROM act_ru_job WHERE retries_ = 0");

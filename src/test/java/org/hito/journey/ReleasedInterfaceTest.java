@@ -39,11 +39,14 @@ class ReleasedInterfaceTest {
         JsonNode released = read(release.resolve("openapi.json"));
         JsonNode corrected = json.readerForUpdating(released).readValue(read(release.resolve("corrected.json")));
         // A field was always required if the release itself rejected a request without it.
-        for (JsonNode request : ReleasedRequests.recordedOn(release.getFileName().toString())) {
+        for (JsonNode request :
+                ReleasedRequests.recordedOn(release.getFileName().toString())) {
             if (request.has("omits")) {
                 assertThat(request.path("status").asInt()).isIn(400, 422);
                 String[] field = request.path("omits").asString().split("\\.", 2);
-                corrected.withArray("/components/schemas/" + field[0] + "/required").add(field[1]);
+                corrected
+                        .withArray("/components/schemas/" + field[0] + "/required")
+                        .add(field[1]);
             }
         }
 
@@ -52,7 +55,8 @@ class ReleasedInterfaceTest {
 
     @Test
     void schemaNamesStay() {
-        Set<String> gone = new TreeSet<>(read(release.resolve("openapi.json")).at("/components/schemas").propertyNames());
+        Set<String> gone = new TreeSet<>(
+                read(release.resolve("openapi.json")).at("/components/schemas").propertyNames());
         gone.removeAll(read(DOCUMENT).at("/components/schemas").propertyNames());
 
         // The second release had already dropped this name.

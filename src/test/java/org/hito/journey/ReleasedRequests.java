@@ -34,14 +34,18 @@ final class ReleasedRequests {
     /** Returns every changed status or problem type, and every field that is gone or has another JSON type. */
     List<String> replay(String commit) {
         for (JsonNode recorded : recordedOn(commit)) {
-            String place = recorded.path("method").asString() + " " + recorded.path("path").asString() + " ";
+            String place = recorded.path("method").asString() + " "
+                    + recorded.path("path").asString() + " ";
             ApiClient.Answer answer = send(recorded);
-            boolean otherProblem = answer.status() >= 400 && !answer.body().path("type").equals(recorded.at("/response/type"));
+            boolean otherProblem =
+                    answer.status() >= 400 && !answer.body().path("type").equals(recorded.at("/response/type"));
             if (answer.status() != recorded.path("status").asInt() || otherProblem) {
                 differences.add(place + "returned " + answer.status() + " " + answer.body());
             } else {
                 compare(place, recorded.path("response"), answer.body());
-                recorded.path("save").forEachEntry((name, pointer) -> variables.put(name, answer.body().at(pointer.asString()).asString("")));
+                recorded.path("save")
+                        .forEachEntry((name, pointer) -> variables.put(
+                                name, answer.body().at(pointer.asString()).asString("")));
             }
         }
         return differences;
@@ -52,7 +56,8 @@ final class ReleasedRequests {
         String method = request.path("method").asString();
         String path = filled(request.path("path").asString());
         if (request.has("upload")) {
-            return client.upload(user, filled("{initiative}"), request.path("upload").asString(), ApiClient.PDF);
+            return client.upload(
+                    user, filled("{initiative}"), request.path("upload").asString(), ApiClient.PDF);
         }
         if (!request.has("body")) {
             return client.ask(user, method, path);

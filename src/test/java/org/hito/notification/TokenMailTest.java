@@ -5,7 +5,6 @@ import static org.hito.testing.As.withToken;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
-import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.content;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.jsonPath;
 import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
@@ -89,8 +88,13 @@ class TokenMailTest {
     @Test
     void administratorsAreWarnedForAServiceAccount() throws Exception {
         UUID administrator = withAddress("ADMINISTRATOR");
-        String created = mvc.perform(post("/api/service-accounts").contentType(MediaType.APPLICATION_JSON).content("{\"name\":\"Contabilidad\"}").with(as.person(administrator)))
-                .andReturn().getResponse().getContentAsString();
+        String created = mvc.perform(post("/api/service-accounts")
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .content("{\"name\":\"Contabilidad\"}")
+                        .with(as.person(administrator)))
+                .andReturn()
+                .getResponse()
+                .getContentAsString();
         UUID account = UUID.fromString(JsonPath.read(created, "$.id"));
         token(account, "Gastos", 25, 5);
 
@@ -128,11 +132,17 @@ class TokenMailTest {
     private Tokens.Made token(UUID owner, String name, int daysOld, int daysLeft) {
         Instant expiresAt = clock.instant().plus(Duration.ofDays(daysLeft));
         Tokens.Made made = tokens.make(owner, new TokenTerms(owner, name, TokenScope.READ, expiresAt, null));
-        jdbc.update("UPDATE access_token SET created_at = created_at - make_interval(days => ?) WHERE id = ?", daysOld, made.id());
+        jdbc.update(
+                "UPDATE access_token SET created_at = created_at - make_interval(days => ?) WHERE id = ?",
+                daysOld,
+                made.id());
         return made;
     }
 
     private String notices(UUID person) throws Exception {
-        return mvc.perform(get("/api/notices").with(as.person(person))).andReturn().getResponse().getContentAsString();
+        return mvc.perform(get("/api/notices").with(as.person(person)))
+                .andReturn()
+                .getResponse()
+                .getContentAsString();
     }
 }

@@ -42,7 +42,8 @@ public final class ApiContract {
                     .build()));
 
     /** @param body null if it was not captured */
-    public record Response(String method, String path, int status, @Nullable String contentType, @Nullable String body) {}
+    public record Response(
+            String method, String path, int status, @Nullable String contentType, @Nullable String body) {}
 
     public ApiContract(JsonNode document) {
         paths = document.path("paths");
@@ -62,8 +63,11 @@ public final class ApiContract {
                 .map(PathPattern::getPatternString)
                 .filter(it -> paths.path(it).has(method))
                 .limit(1)
-                .flatMap(pattern -> violations(response, paths.path(pattern).path(method).path("responses")).stream()
-                        .map(it -> "%s %s returned %d: %s".formatted(response.method(), pattern, response.status(), it)))
+                .flatMap(pattern -> violations(
+                                response, paths.path(pattern).path(method).path("responses"))
+                        .stream()
+                        .map(it ->
+                                "%s %s returned %d: %s".formatted(response.method(), pattern, response.status(), it)))
                 .toList();
     }
 

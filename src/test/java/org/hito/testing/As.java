@@ -55,7 +55,8 @@ public class As {
     /** The secret of a new token that outlasts the test clock. A WORKER token needs an administrator; no topics means all. */
     public String token(UUID owner, TokenScope scope, String... topics) {
         List<String> covered = topics.length == 0 ? null : List.of(topics);
-        return tokens.make(owner, new TokenTerms(owner, null, scope, CommunityCalendar.NEVER, covered)).token();
+        return tokens.make(owner, new TokenTerms(owner, null, scope, CommunityCalendar.NEVER, covered))
+                .token();
     }
 
     /** Value of the cookie {@code SESSION}. */

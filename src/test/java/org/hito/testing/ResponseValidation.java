@@ -24,7 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
 class ResponseValidation extends OncePerRequestFilter {
 
     private static final Path DOCUMENT = Path.of("src/docs/openapi.json");
-    private static final ApiContract CONTRACT = new ApiContract(JsonMapper.shared().readTree(DOCUMENT));
+    private static final ApiContract CONTRACT =
+            new ApiContract(JsonMapper.shared().readTree(DOCUMENT));
     private static final Set<String> VIOLATIONS = new ConcurrentSkipListSet<>();
 
     private static volatile boolean enabled;
@@ -44,7 +45,8 @@ class ResponseValidation extends OncePerRequestFilter {
         // A replay has lost fields after an erasure, and the first response was validated.
         boolean replayed = response.containsHeader(Idempotency.REPLAYED);
         if (!errorPending && !replayed && !request.isAsyncStarted()) {
-            String path = request.getRequestURI().substring(request.getContextPath().length());
+            String path =
+                    request.getRequestURI().substring(request.getContextPath().length());
             VIOLATIONS.addAll(CONTRACT.violations(new ApiContract.Response(
                     request.getMethod(), path, response.getStatus(), response.getContentType(), copied.body())));
         }
@@ -74,8 +76,9 @@ class ResponseValidation extends OncePerRequestFilter {
         List<String> found = List.copyOf(VIOLATIONS);
         found.forEach(VIOLATIONS::remove);
         if (!found.isEmpty()) {
-            throw new AssertionError("Responses differ from " + DOCUMENT + ":\n  " + String.join("\n  ", found)
-                    + "\nCorrect the response or its declaration, then run: mvn test -Dtest=OpenApiTest -Dopenapi.write=true");
+            throw new AssertionError(
+                    "Responses differ from " + DOCUMENT + ":\n  " + String.join("\n  ", found)
+                            + "\nCorrect the response or its declaration, then run: mvn test -Dtest=OpenApiTest -Dopenapi.write=true");
         }
     }
 }

@@ -14,7 +14,10 @@ import org.springframework.mock.web.MockHttpServletResponse;
 class ResponseValidationTest {
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             201 | application/json         | {"items":[],"next":null}   | the status is not one of
             200 | text/html                | <p>                        | the content type text/html
             200 | application/json         | {"items":[]}               | required property 'next'
@@ -26,13 +29,15 @@ class ResponseValidationTest {
     void anInvalidResponseFailsTheTest(int status, String type, String body, String message) throws Exception {
         MockHttpServletResponse received = new MockHttpServletResponse();
 
-        new ResponseValidation().doFilter(new MockHttpServletRequest("GET", "/api/tasks"), received, (request, response) -> {
-            ((HttpServletResponse) response).setStatus(status);
-            response.setContentType(type);
-            response.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
-        });
+        new ResponseValidation()
+                .doFilter(new MockHttpServletRequest("GET", "/api/tasks"), received, (request, response) -> {
+                    ((HttpServletResponse) response).setStatus(status);
+                    response.setContentType(type);
+                    response.getOutputStream().write(body.getBytes(StandardCharsets.UTF_8));
+                });
 
-        assertThatThrownBy(ResponseValidation::failOnViolations).hasMessageContainingAll("GET /api/tasks returned " + status, message);
+        assertThatThrownBy(ResponseValidation::failOnViolations)
+                .hasMessageContainingAll("GET /api/tasks returned " + status, message);
         assertThat(received.getContentAsString()).isEqualTo(body);
     }
 }

@@ -119,7 +119,8 @@ public class SendsTwice implements BeforeEachCallback, AfterEachCallback {
                     .as("writes of the repeated " + path)
                     .isNotEmpty()
                     .noneMatch(it -> it.sql()
-                            .matches("(?is).*\\b(INSERT INTO|UPDATE|DELETE FROM) (?!access_token|sign_in_tries|SET).*"));
+                            .matches(
+                                    "(?is).*\\b(INSERT INTO|UPDATE|DELETE FROM) (?!access_token|sign_in_tries|SET).*"));
         }
 
         private static MockHttpServletRequest copy(MockHttpServletRequest sent) {

@@ -27,7 +27,8 @@ import org.springframework.http.HttpStatus;
 public class SetRetentionHold implements InputCommand<None, SetRetentionHold.NewHold, SetRetentionHold.MadeHold> {
 
     /** @param about a person or contact, or null for everything */
-    public record NewHold(@Nullable UUID about, @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds) {}
+    public record NewHold(
+            @Nullable UUID about, @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds) {}
 
     public record MadeHold(UUID id) {}
 

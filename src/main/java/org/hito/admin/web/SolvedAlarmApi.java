@@ -45,7 +45,8 @@ class SolvedAlarmApi {
     @GetMapping
     @Operation(
             summary = "List audit integrity alarms, newest first",
-            description = "Returns resolved alarms by default. Use `state=STANDING` for open ones or `state=ALL` for both.")
+            description =
+                    "Returns resolved alarms by default. Use `state=STANDING` for open ones or `state=ALL` for both.")
     List<AlarmJson> all(@RequestParam(defaultValue = "SOLVED") Asked state) {
         return Stream.concat(
                         state == Asked.SOLVED ? Stream.of() : alarms.standing().stream(),

@@ -88,7 +88,11 @@ public final class LiveTable implements Aspect {
 
     /** A text that is stored in another form than people write it. */
     public LiveTable text(String column, String sql, UnaryOperator<String> format) {
-        return add(new LiveColumn(column, Type.TEXT, description(column), sql,
+        return add(new LiveColumn(
+                column,
+                Type.TEXT,
+                description(column),
+                sql,
                 row -> row.get(column) instanceof String stored ? format.apply(stored) : null));
     }
 
@@ -120,7 +124,11 @@ public final class LiveTable implements Aspect {
     /** Adds {@code <column>Label} for the last column, with the text {@code <prefix>.<value>}. */
     public LiveTable labelled(String prefix) {
         String code = columns.get(columns.size() - 1).name();
-        return add(new LiveColumn(code + "Label", Type.TEXT, message("tables.label-of", code), null,
+        return add(new LiveColumn(
+                code + "Label",
+                Type.TEXT,
+                message("tables.label-of", code),
+                null,
                 row -> row.get(code) instanceof String value
                         ? new DefaultMessageSourceResolvable(new String[] {prefix + "." + value}, value)
                         : null));
@@ -148,8 +156,9 @@ public final class LiveTable implements Aspect {
     /** A value that Java computes. An enum becomes its name. */
     public <R> LiveTable computed(
             String column, Type type, Lookup<R> lookup, Function<R, ? extends @Nullable Object> value) {
-        return add(new LiveColumn(
-                column, type, description(column), null, row -> row.find(lookup).map(value).orElse(null)));
+        return add(new LiveColumn(column, type, description(column), null, row -> row.find(lookup)
+                .map(value)
+                .orElse(null)));
     }
 
     LiveTable reference(String column, MessageSourceResolvable description, String id, String nameSql) {
@@ -162,9 +171,9 @@ public final class LiveTable implements Aspect {
     }
 
     MessageSourceResolvable description(String column, String... fallbackKeys) {
-        return new DefaultMessageSourceResolvable(
-                Stream.concat(Stream.of("table." + name + "." + column, "table.column." + column), Stream.of(fallbackKeys))
-                        .toArray(String[]::new));
+        return new DefaultMessageSourceResolvable(Stream.concat(
+                        Stream.of("table." + name + "." + column, "table.column." + column), Stream.of(fallbackKeys))
+                .toArray(String[]::new));
     }
 
     /** Selects a name from the published view of a table. */

@@ -44,7 +44,9 @@ public class LiveTables {
     public Declared get(String name) {
         Declared found = byName.obtain().get(name);
         if (found == null) {
-            throw new NotFound("problem.live-table-not-found", String.join(", ", byName.obtain().keySet()));
+            throw new NotFound(
+                    "problem.live-table-not-found",
+                    String.join(", ", byName.obtain().keySet()));
         }
         return found;
     }
@@ -70,7 +72,8 @@ public class LiveTables {
                 ? "recordedBy"
                 : JdbcUtils.convertUnderscoreNameToPropertyName(column.name());
         String sql = "it." + column.name();
-        MessageSourceResolvable description = table.description(name, "entry.data." + field, "entry.technical." + field);
+        MessageSourceResolvable description =
+                table.description(name, "entry.data." + field, "entry.technical." + field);
         if (column.target() == null) {
             table.column(name, type(column), description, sql);
         } else {

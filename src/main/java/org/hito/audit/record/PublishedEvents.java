@@ -70,7 +70,8 @@ public record PublishedEvents(
 
     /** The same with a condition on the record's row in a table, which has the alias {@code it}. */
     public PublishedEvents visibleIf(String table, Function<SearchScope, String> condition) {
-        return visibleIf(scope -> "(SELECT %s FROM %s it WHERE it.id = %s)".formatted(condition.apply(scope), table, RECORD));
+        return visibleIf(
+                scope -> "(SELECT %s FROM %s it WHERE it.id = %s)".formatted(condition.apply(scope), table, RECORD));
     }
 
     public PublishedEvents visibleToTeam() {

@@ -34,7 +34,8 @@ public record Searchable(
      * @param url the page to open, with columns in braces: {@code /needs/{it.id}}
      */
     public static Searchable of(String type, String from, String title, String url) {
-        return new Searchable(type, from, List.of(title), title, link(url), "it.initiative", "NULL", "NULL", null, null);
+        return new Searchable(
+                type, from, List.of(title), title, link(url), "it.initiative", "NULL", "NULL", null, null);
     }
 
     /** The SQL for a path with columns in braces. */

@@ -51,7 +51,10 @@ public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
         return kind == BodyKind.ADVISORY_COUNCIL && seats >= ADVISERS;
     }
 
-    public record NewSeat(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable Position position, @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String institution, @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable Sector sector) {}
+    public record NewSeat(
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable Position position,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String institution,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable Sector sector) {}
 
     @Override
     public Permission permission(Body body) {

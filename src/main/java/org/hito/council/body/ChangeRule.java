@@ -61,7 +61,8 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
     }
 
     /** @param from first day on which rounds open by it, today if left out */
-    public record NewRule(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable CouncilRule settings, @Nullable LocalDate from) {}
+    public record NewRule(
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable CouncilRule settings, @Nullable LocalDate from) {}
 
     @Override
     public Permission permission(Body body) {
@@ -93,7 +94,10 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
                 EditField.of("substitutes", "council.rule.substitutes.label", rule.substitutes()),
                 EditField.of("choicesInWriting", "council.rule.choices-in-writing.label", rule.choicesInWriting()),
                 EditField.of("secretBallot", "council.rule.secret-ballot.label", rule.secretBallot()),
-                EditField.of("waitForAllPresent", "council.rule.wait-for-all-present.label", Boolean.TRUE.equals(rule.waitForAllPresent())),
+                EditField.of(
+                        "waitForAllPresent",
+                        "council.rule.wait-for-all-present.label",
+                        Boolean.TRUE.equals(rule.waitForAllPresent())),
                 EditField.of("from", "council.rule.from.label", null));
     }
 

@@ -36,7 +36,8 @@ import org.springframework.format.annotation.DateTimeFormat;
         notice = "council.seat.given",
         errors = CommandRoute.Errors.ALL)
 @ETagSource("/api/bodies/{id}")
-public class GiveSeat implements InputCommand<SeatContext, GiveSeat.Holder, Body>, Versioned<SeatContext>, InlineEdit<SeatContext> {
+public class GiveSeat
+        implements InputCommand<SeatContext, GiveSeat.Holder, Body>, Versioned<SeatContext>, InlineEdit<SeatContext> {
 
     private final Seating seating;
     private final AdviserFirms firms;
@@ -54,7 +55,8 @@ public class GiveSeat implements InputCommand<SeatContext, GiveSeat.Holder, Body
             BodyTrail trail,
             Administration administration,
             ApplicationEventPublisher events,
-            GiveChair chairs, Bodies bodies) {
+            GiveChair chairs,
+            Bodies bodies) {
         this.seating = seating;
         this.firms = firms;
         this.table = table;
@@ -86,14 +88,13 @@ public class GiveSeat implements InputCommand<SeatContext, GiveSeat.Holder, Body
 
     @Override
     public List<EditField> fields(SeatContext context, Target posted) {
-        return List.of(
-                seating.personField(context.seat().holder()),
-                EditField.of("since", "council.seat.from", null));
+        return List.of(seating.personField(context.seat().holder()), EditField.of("since", "council.seat.from", null));
     }
 
     @Override
     public ChangeLog changes(SeatContext context) {
-        return ChangeLog.of(AuditStream.body(context.body().id()), "council.seat-given", "council.seat-taken").about(context.seat().id());
+        return ChangeLog.of(AuditStream.body(context.body().id()), "council.seat-given", "council.seat-taken")
+                .about(context.seat().id());
     }
 
     @Override

@@ -33,7 +33,10 @@ import org.springframework.format.annotation.DateTimeFormat;
         notice = "council.substitute.given",
         errors = CommandRoute.Errors.ALL)
 @ETagSource("/api/bodies/{id}")
-public class GiveSubstitute implements InputCommand<SeatContext, GiveSubstitute.Substitute, Body>, Versioned<SeatContext>, InlineEdit<SeatContext> {
+public class GiveSubstitute
+        implements InputCommand<SeatContext, GiveSubstitute.Substitute, Body>,
+                Versioned<SeatContext>,
+                InlineEdit<SeatContext> {
 
     private final Seating seating;
     private final BodyTable table;
@@ -49,7 +52,8 @@ public class GiveSubstitute implements InputCommand<SeatContext, GiveSubstitute.
             BodyTrail trail,
             EndSubstitute previous,
             Administration administration,
-            ApplicationEventPublisher events, Bodies bodies) {
+            ApplicationEventPublisher events,
+            Bodies bodies) {
         this.seating = seating;
         this.table = table;
         this.trail = trail;
@@ -86,7 +90,9 @@ public class GiveSubstitute implements InputCommand<SeatContext, GiveSubstitute.
 
     @Override
     public ChangeLog changes(SeatContext context) {
-        return ChangeLog.of(AuditStream.body(context.body().id()), "council.substitute-given", "council.substitute-taken").about(context.seat().id());
+        return ChangeLog.of(
+                        AuditStream.body(context.body().id()), "council.substitute-given", "council.substitute-taken")
+                .about(context.seat().id());
     }
 
     @Override

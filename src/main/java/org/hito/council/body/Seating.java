@@ -111,7 +111,10 @@ class Seating implements SubjectLoader<SeatContext> {
         return new EditField(
                 "person",
                 "council.seat.person",
-                Optional.ofNullable(occupant).flatMap(people::find).map(PersonView::username).orElse(null),
+                Optional.ofNullable(occupant)
+                        .flatMap(people::find)
+                        .map(PersonView::username)
+                        .orElse(null),
                 it -> people.findByUsername(it).map(PersonView::displayName).orElse(it));
     }
 }

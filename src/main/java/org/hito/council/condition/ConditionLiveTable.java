@@ -8,7 +8,10 @@ final class ConditionLiveTable {
     private ConditionLiveTable() {}
 
     static LiveTable of(ConditionList conditions) {
-        return LiveTable.of("conditions", "council_condition it JOIN council_item i ON i.id = it.item", "/conditions/{it.id}")
+        return LiveTable.of(
+                        "conditions",
+                        "council_condition it JOIN council_item i ON i.id = it.item",
+                        "/conditions/{it.id}")
                 .visibleIf(conditions::searchCondition)
                 .initiative("i.initiative")
                 .reference("body", "i.body", "(SELECT name FROM council_body WHERE id = i.body)")
@@ -17,7 +20,9 @@ final class ConditionLiveTable {
                 .person("owner", "it.owner")
                 .code("status", "it.status", "status")
                 .date("due", "it.due")
-                .flag("late", "it.due < :today AND (SELECT %s FROM (SELECT it.status) c)".formatted(ConditionTable.ASKED))
+                .flag(
+                        "late",
+                        "it.due < :today AND (SELECT %s FROM (SELECT it.status) c)".formatted(ConditionTable.ASKED))
                 .time("setAt", "it.set_at")
                 .time("settledAt", "it.settled_at");
     }

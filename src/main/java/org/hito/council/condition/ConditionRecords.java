@@ -7,7 +7,6 @@ import static org.hito.audit.record.ReadRule.TEAM;
 import static org.hito.audit.record.ReadRule.UNLESS_RECUSED;
 import static org.hito.audit.record.RetentionClass.DECISIONS;
 
-import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +19,7 @@ import org.hito.audit.Comparison.Rows;
 import org.hito.audit.LoggedReads;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;

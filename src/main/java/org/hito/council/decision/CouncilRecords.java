@@ -193,7 +193,7 @@ class CouncilRecords implements RecordDeclaration, LoggedReads {
                                 "council.vote-phoned")
                         .retainedAs(DECISIONS),
                 RecordType.of("round", "council_round")
-                .liveTable(DecisionLiveTable.of(readers))
+                        .liveTable(DecisionLiveTable.of(readers))
                         .notSearchable("Finder adds decisions to the results from RoundList.find")
                         .parts("council_vote_asked")
                         .readableBy(READERS)
@@ -216,7 +216,7 @@ class CouncilRecords implements RecordDeclaration, LoggedReads {
                                 "council.round-without-quorum",
                                 "council.secret-vote-asked",
                                 "council.secret-votes-unreadable")
-                .with(voteEvents())
+                        .with(voteEvents())
                         .events(AUDITORS, "council.decisions-exported")
                         .processes(READERS, "council-approval")
                         .retainedAs(DECISIONS)
@@ -244,10 +244,17 @@ class CouncilRecords implements RecordDeclaration, LoggedReads {
         return PublishedEvents.of("vote", "/rounds/{round}", "round")
                 .on("opened", "council.round-opened")
                 .on("closed", "council.round-closed")
-                .on("undecided", "council.round-lapsed", "council.round-without-quorum", "council.round-adjourned", "council.round-withdrawn", "council.question-taken-back")
+                .on(
+                        "undecided",
+                        "council.round-lapsed",
+                        "council.round-without-quorum",
+                        "council.round-adjourned",
+                        "council.round-withdrawn",
+                        "council.question-taken-back")
                 .visibleIf("council_round", scope -> {
                     scope.bind(readers::bind);
-                    return "(SELECT %s FROM council_item i WHERE i.id = it.item)".formatted(ReaderScope.over("it.id", ""));
+                    return "(SELECT %s FROM council_item i WHERE i.id = it.item)"
+                            .formatted(ReaderScope.over("it.id", ""));
                 });
     }
 

@@ -9,7 +9,10 @@ final class DecisionLiveTable {
     private DecisionLiveTable() {}
 
     static LiveTable of(ReaderScope readers) {
-        return LiveTable.of("decisions", "(" + DecisionRows.DECISIONS + ") it JOIN council_item i ON i.id = it.item", "/rounds/{it.id}")
+        return LiveTable.of(
+                        "decisions",
+                        "(" + DecisionRows.DECISIONS + ") it JOIN council_item i ON i.id = it.item",
+                        "/rounds/{it.id}")
                 .visibleIf(scope -> {
                     scope.bind(readers::bind);
                     return ReaderScope.over("it.id", "");

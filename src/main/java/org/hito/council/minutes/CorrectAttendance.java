@@ -27,7 +27,8 @@ import org.hito.platform.StateMoved;
         notice = "council.attendance.corrected",
         back = "/minutes/{id}/draft",
         customPage = true)
-public class CorrectAttendance implements InputCommand<MinutesContext, SentAttendanceCorrection, DraftId>, InlineEdit<MinutesContext> {
+public class CorrectAttendance
+        implements InputCommand<MinutesContext, SentAttendanceCorrection, DraftId>, InlineEdit<MinutesContext> {
 
     private static final int ID_LENGTH = 36;
 
@@ -53,7 +54,8 @@ public class CorrectAttendance implements InputCommand<MinutesContext, SentAtten
 
     @Override
     public ChangeLog changes(MinutesContext context) {
-        return ChangeLog.of(AuditStream.body(context.minutes().body()), "council.attendance-corrected").about(Objects.requireNonNull(context.minutes().session()));
+        return ChangeLog.of(AuditStream.body(context.minutes().body()), "council.attendance-corrected")
+                .about(Objects.requireNonNull(context.minutes().session()));
     }
 
     @Override

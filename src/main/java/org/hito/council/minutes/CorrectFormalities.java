@@ -25,7 +25,8 @@ import org.hito.platform.StateMoved;
         optionalBody = true,
         notice = "council.draft.worded",
         back = "/minutes/{id}/draft")
-public class CorrectFormalities implements InputCommand<MinutesContext, SentFormalities, DraftId>, InlineEdit<MinutesContext> {
+public class CorrectFormalities
+        implements InputCommand<MinutesContext, SentFormalities, DraftId>, InlineEdit<MinutesContext> {
 
     private final SessionFormalities formalities;
     private final DraftMinutes drafts;
@@ -44,7 +45,8 @@ public class CorrectFormalities implements InputCommand<MinutesContext, SentForm
 
     @Override
     public List<EditField> fields(MinutesContext context, Target posted) {
-        Formalities saved = formalities.of(Objects.requireNonNull(context.minutes().session()));
+        Formalities saved =
+                formalities.of(Objects.requireNonNull(context.minutes().session()));
         return List.of(
                 EditField.choice("type", "council.formalities.type", saved.type(), "SessionType"),
                 EditField.of("agendaApproved", "council.formalities.agenda", saved.agendaApproved()));
@@ -52,7 +54,8 @@ public class CorrectFormalities implements InputCommand<MinutesContext, SentForm
 
     @Override
     public ChangeLog changes(MinutesContext context) {
-        return ChangeLog.of(AuditStream.body(context.minutes().body()), SessionFormalities.CORRECTED).about(Objects.requireNonNull(context.minutes().session()));
+        return ChangeLog.of(AuditStream.body(context.minutes().body()), SessionFormalities.CORRECTED)
+                .about(Objects.requireNonNull(context.minutes().session()));
     }
 
     @Override

@@ -56,7 +56,8 @@ import tools.jackson.databind.node.ObjectNode;
         may = "word",
         notice = "council.draft.worded")
 @CommandForm(title = "council.draft.word")
-public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectLoader<MinutesContext>, Edit<MinutesContext> {
+public class WordPoint
+        implements FormCommand<MinutesContext, DraftId>, SubjectLoader<MinutesContext>, Edit<MinutesContext> {
 
     private static final String BY_POINT_ID = "byPointId";
     private static final String RECOMMENDATIONS = "recommendations";
@@ -139,7 +140,8 @@ public class WordPoint implements FormCommand<MinutesContext, DraftId>, SubjectL
 
     @Override
     public ChangeLog changes(MinutesContext context) {
-        return ChangeLog.of(AuditStream.body(context.minutes().body()), "council.minutes-worded").about(context.minutes().id(), context.pointNumber());
+        return ChangeLog.of(AuditStream.body(context.minutes().body()), "council.minutes-worded")
+                .about(context.minutes().id(), context.pointNumber());
     }
 
     @Override

@@ -81,14 +81,17 @@ public class SetDeadline implements InputCommand<RoundContext, SentDeadline, Non
         OffsetDateTime deadline = calendar.at(context.round().deadline());
         return List.of(
                 EditField.of("date", "council.deadline.date", deadline.toLocalDate()),
-                EditField.of("time", "council.deadline.time", deadline.toLocalTime().truncatedTo(ChronoUnit.MINUTES)));
+                EditField.of(
+                        "time", "council.deadline.time", deadline.toLocalTime().truncatedTo(ChronoUnit.MINUTES)));
     }
 
     @Override
     public ChangeLog changes(RoundContext context) {
         Item item = context.round().item();
-        AuditStream stream = item.initiative() == null ? AuditStream.body(item.body()) : AuditStream.initiative(item.initiative());
-        return ChangeLog.of(stream, "council.deadline-set", "council.deadline-moved").about(context.round().id());
+        AuditStream stream =
+                item.initiative() == null ? AuditStream.body(item.body()) : AuditStream.initiative(item.initiative());
+        return ChangeLog.of(stream, "council.deadline-set", "council.deadline-moved")
+                .about(context.round().id());
     }
 
     @Override

@@ -56,7 +56,8 @@ public class ArrangeAgenda implements InputCommand<SessionContext, SentAgenda, N
     private final ItemTitles titles;
     private final MessageSource messages;
 
-    ArrangeAgenda(SessionWriter writer, SessionTrail trail, AgendaItems items, ItemTitles titles, MessageSource messages) {
+    ArrangeAgenda(
+            SessionWriter writer, SessionTrail trail, AgendaItems items, ItemTitles titles, MessageSource messages) {
         this.writer = writer;
         this.trail = trail;
         this.items = items;
@@ -82,8 +83,14 @@ public class ArrangeAgenda implements InputCommand<SessionContext, SentAgenda, N
             if (secret.contains(point.item()) && point.status() == AgendaStatus.WAITING) {
                 secretPoints.add(point.number());
             }
-            fields.add(EditField.of("presenter-" + point.number(), label(title, "council.agenda.presenter"), point.slot().presenter()));
-            fields.add(EditField.of("minutes-" + point.number(), label(title, "council.agenda.minutes"), point.slot().minutes()));
+            fields.add(EditField.of(
+                    "presenter-" + point.number(),
+                    label(title, "council.agenda.presenter"),
+                    point.slot().presenter()));
+            fields.add(EditField.of(
+                    "minutes-" + point.number(),
+                    label(title, "council.agenda.minutes"),
+                    point.slot().minutes()));
         }
         UnaryOperator<String> name = it -> names.getOrDefault(it, it);
         fields.add(new EditField("point", "conflict.agenda-order", List.copyOf(names.keySet()), name));
@@ -93,7 +100,9 @@ public class ArrangeAgenda implements InputCommand<SessionContext, SentAgenda, N
 
     @Override
     public ChangeLog changes(SessionContext context) {
-        return ChangeLog.of(AuditStream.body(context.session().body()), "council.agenda-arranged", "council.point-added").about(context.session().id());
+        return ChangeLog.of(
+                        AuditStream.body(context.session().body()), "council.agenda-arranged", "council.point-added")
+                .about(context.session().id());
     }
 
     @Override

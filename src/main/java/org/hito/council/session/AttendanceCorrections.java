@@ -92,9 +92,19 @@ public class AttendanceCorrections {
                 .findFirst();
         Function<Instant, LocalTime> time = it -> calendar.at(it).toLocalTime().truncatedTo(ChronoUnit.MINUTES);
         return List.of(
-                EditField.choice("mode", "council.session.attendance", stay.map(Stay::mode).orElse(AttendanceMode.ABSENT), "AttendanceMode"),
-                EditField.of("arrived", "council.attendance.arrived", stay.map(Stay::from).map(time).orElse(null)),
-                EditField.of("left", "council.attendance.left", stay.map(Stay::until).map(time).orElse(null)),
+                EditField.choice(
+                        "mode",
+                        "council.session.attendance",
+                        stay.map(Stay::mode).orElse(AttendanceMode.ABSENT),
+                        "AttendanceMode"),
+                EditField.of(
+                        "arrived",
+                        "council.attendance.arrived",
+                        stay.map(Stay::from).map(time).orElse(null)),
+                EditField.of(
+                        "left",
+                        "council.attendance.left",
+                        stay.map(Stay::until).map(time).orElse(null)),
                 EditField.of("grounds", "council.grounds", null));
     }
 

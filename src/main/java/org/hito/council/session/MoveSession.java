@@ -95,14 +95,22 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
         OffsetDateTime planned = calendar.at(context.session().planned());
         return List.of(
                 EditField.of("date", "council.session.move.date", planned.toLocalDate()),
-                EditField.of("time", "council.session.move.time", planned.toLocalTime().truncatedTo(ChronoUnit.MINUTES)),
-                EditField.of("place", "council.session.move.place", context.session().place()),
+                EditField.of(
+                        "time",
+                        "council.session.move.time",
+                        planned.toLocalTime().truncatedTo(ChronoUnit.MINUTES)),
+                EditField.of(
+                        "place", "council.session.move.place", context.session().place()),
                 EditField.of("grounds", "council.session.add.grounds", null));
     }
 
     @Override
     public ChangeLog changes(SessionContext context) {
-        return ChangeLog.of(AuditStream.body(context.session().body()), "council.session-moved", "council.session-relocated").about(context.session().id());
+        return ChangeLog.of(
+                        AuditStream.body(context.session().body()),
+                        "council.session-moved",
+                        "council.session-relocated")
+                .about(context.session().id());
     }
 
     @Override

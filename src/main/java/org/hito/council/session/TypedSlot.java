@@ -38,7 +38,9 @@ public record TypedSlot(int number, @Nullable String presenter, @Nullable String
     /** A field is named after its point. Without that suffix, values are matched to the points by position. */
     private static @Nullable String value(Target target, String name, int row) {
         List<String> all = values(target, name);
-        return row < all.size() ? all.get(row) : target.parameter(name + "-" + values(target, "point").get(row));
+        return row < all.size()
+                ? all.get(row)
+                : target.parameter(name + "-" + values(target, "point").get(row));
     }
 
     private static List<String> values(Target target, String name) {

@@ -94,7 +94,12 @@ public class CorrectArrival implements FormCommand<ArrivalSubject, Arrival>, Edi
 
     @Override
     public ChangeLog changes(ArrivalSubject subject) {
-        return ChangeLog.ofInitiative(subject.initiative().id(), "initiative.standing-corrected", "initiative.earlier-milestone-corrected", "initiative.earlier-launch-corrected", "initiative.earlier-minutes");
+        return ChangeLog.ofInitiative(
+                subject.initiative().id(),
+                "initiative.standing-corrected",
+                "initiative.earlier-milestone-corrected",
+                "initiative.earlier-launch-corrected",
+                "initiative.earlier-minutes");
     }
 
     @Override

@@ -109,7 +109,10 @@ class CorrectStep {
         Initiative initiative = initiatives.change(id, it -> it);
         Dossiers.Found found = found(initiative, form);
         if (FormVersion.sent().isPresent()) {
-            StaleForm.reject(forms.handed(found.entry()), sent, ChangeLog.ofInitiative(id, "task.corrected").about(form));
+            StaleForm.reject(
+                    forms.handed(found.entry()),
+                    sent,
+                    ChangeLog.ofInitiative(id, "task.corrected").about(form));
         }
         String processDefinition = forms.execute(found.entry(), sent);
         int round = initiative.milestone(found.phase()).round() + 1;

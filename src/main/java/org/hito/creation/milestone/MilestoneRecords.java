@@ -89,7 +89,12 @@ class MilestoneRecords implements RecordDeclaration {
     private static PublishedEvents milestoneEvents() {
         return PublishedEvents.of("milestone", "/initiatives/{initiative}", "milestone")
                 .on("submitted", "initiative.milestone-submitted")
-                .onValue("approved", "initiative.milestone-decided", "outcome", Outcome.APPROVED, Outcome.APPROVED_WITH_CONDITIONS)
+                .onValue(
+                        "approved",
+                        "initiative.milestone-decided",
+                        "outcome",
+                        Outcome.APPROVED,
+                        Outcome.APPROVED_WITH_CONDITIONS)
                 .onValue("returned", "initiative.milestone-decided", "outcome", Outcome.RETURNED)
                 .onValue("rejected", "initiative.milestone-decided", "outcome", Outcome.REJECTED)
                 .on("reopened", "initiative.milestone-reopened");

@@ -107,7 +107,9 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
     @Override
     public List<EditField> fields(Initiative initiative, Target posted) {
         List<EditField> fields = new ArrayList<>();
-        initiative.milestones().forEach(it -> fields.add(EditField.of(it.phase().name(), "Phase." + it.phase(), it.planned())));
+        initiative
+                .milestones()
+                .forEach(it -> fields.add(EditField.of(it.phase().name(), "Phase." + it.phase(), it.planned())));
         fields.add(EditField.choice("phase", "creation.plan.phase", null, "Phase"));
         fields.add(EditField.of("planned", "creation.plan.planned", null));
         fields.add(EditField.of("grounds", "creation.plan.grounds", null));

@@ -53,7 +53,8 @@ class WhatWaits {
             Charges charges,
             ItemTitles titles,
             People people,
-            CommunityCalendar calendar, OpenStepLabels labels) {
+            CommunityCalendar calendar,
+            OpenStepLabels labels) {
         this.names = names;
         this.things = things;
         this.whoCan = whoCan;
@@ -99,7 +100,9 @@ class WhatWaits {
                             0, tasks.getOrDefault(initiative, List.of()).size() - most);
                     List<Waiting> longest = its.stream()
                             .limit(most)
-                            .map(it -> it.waiting().who().isEmpty() ? it.waiting().forThem(called(it.people(), known)) : it.waiting())
+                            .map(it -> it.waiting().who().isEmpty()
+                                    ? it.waiting().forThem(called(it.people(), known))
+                                    : it.waiting())
                             .toList();
                     waits.put(initiative, new Waits(longest, its.size() + notLookedUp));
                 });
@@ -153,7 +156,8 @@ class WhatWaits {
                         it.people(),
                         new Waiting(
                                 said(
-                                        labels.step(it.left()), titles.say(it.left().title())),
+                                        labels.step(it.left()),
+                                        titles.say(it.left().title())),
                                 labels.systems(it.left()),
                                 it.left().since(),
                                 it.until() == null ? null : calendar.endOf(it.until()))));

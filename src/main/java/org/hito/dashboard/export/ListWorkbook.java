@@ -22,7 +22,6 @@ final class ListWorkbook {
 
     static final int MAX_ROWS = 100_000;
 
-    
     private final MessageSource texts;
     private final Locale locale;
     private final ZoneId zone;

@@ -75,7 +75,8 @@ public class NextSteps {
             TaskNames names,
             TaskThings things,
             Charges charges,
-            CommunityCalendar calendar, OpenStepLabels labels) {
+            CommunityCalendar calendar,
+            OpenStepLabels labels) {
         this.rounds = rounds;
         this.tasks = tasks;
         this.myTasks = myTasks;
@@ -106,7 +107,9 @@ public class NextSteps {
                         it.left().title(),
                         it.people().isEmpty()
                                 ? labels.systems(it.left())
-                                : people.all(it.people()).values().stream().map(PersonView::displayName).toList(),
+                                : people.all(it.people()).values().stream()
+                                        .map(PersonView::displayName)
+                                        .toList(),
                         false,
                         1,
                         it.left().since(),
@@ -125,7 +128,10 @@ public class NextSteps {
                 row -> project.equals(row.project()),
                 Thing::saidInProject);
         return steps.isEmpty()
-                ? left(initiative, it -> it.kind() == OpenWithoutTask.Kind.EXTERNAL && it.id().equals(project))
+                ? left(
+                        initiative,
+                        it -> it.kind() == OpenWithoutTask.Kind.EXTERNAL
+                                && it.id().equals(project))
                 : steps;
     }
 

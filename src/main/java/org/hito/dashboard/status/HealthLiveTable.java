@@ -23,7 +23,8 @@ class HealthLiveTable implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(RecordType.withoutTable("initiative-health").readableBy(READERS).liveTable(table()));
+        return List.of(
+                RecordType.withoutTable("initiative-health").readableBy(READERS).liveTable(table()));
     }
 
     private LiveTable table() {

@@ -40,7 +40,8 @@ class AuditApi {
     @GetMapping
     @Operation(
             summary = "List the entries of an audit stream, newest first",
-            description = "The default is the system stream: sign-ins, denied requests and reads. `from` and `until` are inclusive dates.")
+            description =
+                    "The default is the system stream: sign-ins, denied requests and reads. `from` and `until` are inclusive dates.")
     PageOf<EntryJson> entries(
             @RequestParam(defaultValue = "system") String stream,
             @RequestParam(required = false) @Nullable String kind,

@@ -55,7 +55,8 @@ public class ChangeAnchor implements FormCommand<AnchorFirm, AnchorFirm>, Versio
 
     @Override
     public ChangeLog changes(AnchorFirm anchor) {
-        return ChangeLog.ofInitiative(anchor.initiative(), "business.anchor-changed", "business.anchor-ended").about(anchor.id());
+        return ChangeLog.ofInitiative(anchor.initiative(), "business.anchor-changed", "business.anchor-ended")
+                .about(anchor.id());
     }
 
     @Override

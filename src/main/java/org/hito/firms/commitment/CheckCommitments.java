@@ -76,7 +76,12 @@ public class CheckCommitments implements FormCommand<FollowedCommitment, None>, 
 
     @Override
     public ChangeLog changes(FollowedCommitment commitment) {
-        return ChangeLog.ofInitiative(commitment.initiative(), "business.commitment-kept", "business.commitment-partly-kept", "business.commitment-not-kept").about(commitment.id());
+        return ChangeLog.ofInitiative(
+                        commitment.initiative(),
+                        "business.commitment-kept",
+                        "business.commitment-partly-kept",
+                        "business.commitment-not-kept")
+                .about(commitment.id());
     }
 
     @Override

@@ -28,7 +28,9 @@ import org.jspecify.annotations.Nullable;
  * @param <F> its form
  */
 public abstract class CorrectResult<T, F extends CorrectResult.Correction>
-        implements FormCommand<CorrectResult.Recorded<T>, EncounterChange>, SubjectLoader<CorrectResult.Recorded<T>>, Edit<CorrectResult.Recorded<T>> {
+        implements FormCommand<CorrectResult.Recorded<T>, EncounterChange>,
+                SubjectLoader<CorrectResult.Recorded<T>>,
+                Edit<CorrectResult.Recorded<T>> {
     /** What is done with it, and why. */
     interface Correction {
         Action action();
@@ -94,7 +96,9 @@ public abstract class CorrectResult<T, F extends CorrectResult.Correction>
 
     @Override
     public ChangeLog changes(Recorded<T> recorded) {
-        return ChangeLog.ofInitiative(recorded.encounter().initiative(), "business.contact-corrected", "business.deal-corrected").about(recorded.id());
+        return ChangeLog.ofInitiative(
+                        recorded.encounter().initiative(), "business.contact-corrected", "business.deal-corrected")
+                .about(recorded.id());
     }
 
     @Override

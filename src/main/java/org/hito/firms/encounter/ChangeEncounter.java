@@ -83,7 +83,8 @@ public class ChangeEncounter implements FormCommand<Encounter, Encounter>, Edit<
 
     @Override
     public ChangeLog changes(Encounter it) {
-        return ChangeLog.ofInitiative(it.initiative(), "business.encounter-changed").about(it.id());
+        return ChangeLog.ofInitiative(it.initiative(), "business.encounter-changed")
+                .about(it.id());
     }
 
     @Override

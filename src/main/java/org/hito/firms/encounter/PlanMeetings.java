@@ -70,7 +70,8 @@ public class PlanMeetings implements FormCommand<Encounter, PageOf<Meeting>>, Ed
 
     @Override
     public ChangeLog changes(Encounter it) {
-        return ChangeLog.ofInitiative(it.initiative(), "business.meetings-planned").about(it.id());
+        return ChangeLog.ofInitiative(it.initiative(), "business.meetings-planned")
+                .about(it.id());
     }
 
     /** Starts with the current plan, or with a proposal if there is none. */

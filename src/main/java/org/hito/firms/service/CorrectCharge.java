@@ -69,7 +69,8 @@ public class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> 
 
     @Override
     public ChangeLog changes(Charge charge) {
-        return ChangeLog.ofInitiative(charge.initiative(), "actor.charge-corrected").about(charge.id());
+        return ChangeLog.ofInitiative(charge.initiative(), "actor.charge-corrected")
+                .about(charge.id());
     }
 
     @Override

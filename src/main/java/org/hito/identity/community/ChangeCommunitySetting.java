@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
         notice = "community.changed")
 @ETagSource("/api/community")
 public class ChangeCommunitySetting
-        implements InputCommand<String, ChangeCommunitySetting.SentSetting, Community.Settled>, SubjectLoader<String>, Versioned<String> {
+        implements InputCommand<String, ChangeCommunitySetting.SentSetting, Community.Settled>,
+                SubjectLoader<String>,
+                Versioned<String> {
 
     /** @param value one of the setting's choices, or a value of its kind */
     public record SentSetting(@Nullable String value) {}

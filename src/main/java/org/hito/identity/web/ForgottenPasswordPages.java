@@ -72,7 +72,8 @@ class ForgottenPasswordPages {
     @ResponseBody
     @Operation(
             summary = "Request a password reset link by mail",
-            description = "The response does not reveal whether the account exists. No link is sent without a mail server.")
+            description =
+                    "The response does not reveal whether the account exists. No link is sent without a mail server.")
     void ask(@RequestBody Forgotten sent, HttpServletRequest request) {
         forgotten.ask(Objects.requireNonNullElse(sent.who, ""), OwnPath.HOME, request.getRemoteAddr());
     }

@@ -148,7 +148,9 @@ class PeoplePages {
 
     @PostMapping("/{id}/password")
     ModelAndView setPassword(
-            @PathVariable UUID id, @RequestParam(defaultValue = "") @Secret String password, RedirectAttributes redirect) {
+            @PathVariable UUID id,
+            @RequestParam(defaultValue = "") @Secret String password,
+            RedirectAttributes redirect) {
         try {
             commands.run(SetPersonPassword.class, Target.of(id), new SetPersonPassword.NewPassword(password));
             return saved(id, "identity.person.password-set", redirect);

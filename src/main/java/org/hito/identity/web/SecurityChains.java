@@ -122,7 +122,10 @@ class SecurityChains {
                                 return;
                             }
                             if (TokenFilter.TABLES.matches(request)) {
-                                answers.send(new NotSignedIn("problem.read-token-needed", BasicCredentials.CHALLENGE), request, response);
+                                answers.send(
+                                        new NotSignedIn("problem.read-token-needed", BasicCredentials.CHALLENGE),
+                                        request,
+                                        response);
                                 return;
                             }
                             response.setHeader("WWW-Authenticate", "Bearer realm=\"hito\"");

@@ -45,17 +45,25 @@ class ServiceAccountPages {
     }
 
     /** A browser sends nothing for unticked boxes, which here means none and not unchanged. */
-    record AccountForm(@Nullable String name, @Nullable Role role, @Nullable Set<UUID> initiatives, @Nullable Boolean enabled) {
+    record AccountForm(
+            @Nullable String name, @Nullable Role role, @Nullable Set<UUID> initiatives, @Nullable Boolean enabled) {
 
         ServiceAccountInput toInput() {
             return new ServiceAccountInput(
-                    name, role == null ? Set.of() : Set.of(role), Objects.requireNonNullElse(initiatives, Set.of()), Boolean.TRUE.equals(enabled));
+                    name,
+                    role == null ? Set.of() : Set.of(role),
+                    Objects.requireNonNullElse(initiatives, Set.of()),
+                    Boolean.TRUE.equals(enabled));
         }
     }
 
     @GetMapping("/new")
     ModelAndView blank(@RequestParam(defaultValue = "") String q) {
-        return form(new ModelAndView(VIEW), null, new ServiceAccountInput("", Set.of(Role.PROFESSIONAL), Set.of(), true), q);
+        return form(
+                new ModelAndView(VIEW),
+                null,
+                new ServiceAccountInput("", Set.of(Role.PROFESSIONAL), Set.of(), true),
+                q);
     }
 
     @PostMapping("/new")
@@ -70,12 +78,17 @@ class ServiceAccountPages {
     @GetMapping("/{id}/edit")
     ModelAndView edit(@PathVariable UUID id, @RequestParam(defaultValue = "") String q) {
         ServiceAccount account = accounts.get(id);
-        var stored = new ServiceAccountInput(account.name(), account.roles(), account.initiativeIds(), account.enabled());
+        var stored =
+                new ServiceAccountInput(account.name(), account.roles(), account.initiativeIds(), account.enabled());
         return form(new ModelAndView(VIEW), account, stored, q);
     }
 
     @PostMapping("/{id}/edit")
-    ModelAndView change(@PathVariable UUID id, AccountForm form, @RequestParam(defaultValue = "") String q, RedirectAttributes redirect) {
+    ModelAndView change(
+            @PathVariable UUID id,
+            AccountForm form,
+            @RequestParam(defaultValue = "") String q,
+            RedirectAttributes redirect) {
         try {
             return saved(commands.run(ChangeServiceAccount.class, Target.of(id), form.toInput()), redirect);
         } catch (FieldsRefused refused) {
@@ -84,7 +97,8 @@ class ServiceAccountPages {
     }
 
     /** Offers the account's initiatives and the first others. Where there are more, the page has a search. */
-    private ModelAndView form(ModelAndView page, @Nullable ServiceAccount account, ServiceAccountInput entered, String words) {
+    private ModelAndView form(
+            ModelAndView page, @Nullable ServiceAccount account, ServiceAccountInput entered, String words) {
         people.require(Role.ADMINISTRATOR);
         var found = initiatives.search(words, ServiceInitiatives.OFFERED);
         var offered = Stream.concat(account == null ? Stream.empty() : account.initiatives().stream(), found.stream());

@@ -37,7 +37,8 @@ class TokenAdminApi {
 
     @GetMapping("/api/service-accounts")
     @Operation(summary = "List the service accounts")
-    PageOf<ServiceAccount> serviceAccounts(@RequestParam @Nullable String after, @RequestParam @Nullable Integer limit) {
+    PageOf<ServiceAccount> serviceAccounts(
+            @RequestParam @Nullable String after, @RequestParam @Nullable Integer limit) {
         return PageOf.of(accounts.all(), after, PageLimit.of(limit), ServiceAccount::id);
     }
 

@@ -53,7 +53,12 @@ class TokenApi {
     private final TokenRequestReader reader;
     private final ObjectProvider<SecondFactor> second;
 
-    TokenApi(SignIn signIn, Tokens tokens, TokenPolicy policy, TokenRequestReader reader, ObjectProvider<SecondFactor> second) {
+    TokenApi(
+            SignIn signIn,
+            Tokens tokens,
+            TokenPolicy policy,
+            TokenRequestReader reader,
+            ObjectProvider<SecondFactor> second) {
         this.signIn = signIn;
         this.tokens = tokens;
         this.policy = policy;
@@ -61,20 +66,41 @@ class TokenApi {
         this.second = second;
     }
 
-    record NewToken(UUID id, @Secret String token, Instant expiresAt, @Nullable String name, TokenScope scope, @Nullable List<String> topics) {}
+    record NewToken(
+            UUID id,
+            @Secret String token,
+            Instant expiresAt,
+            @Nullable String name,
+            TokenScope scope,
+            @Nullable List<String> topics) {}
 
-    record OwnToken(UUID id, @Nullable String name, TokenScope scope, @Nullable List<String> topics, Instant createdAt, Instant expiresAt, @Nullable Instant lastUsedAt, boolean current) {}
+    record OwnToken(
+            UUID id,
+            @Nullable String name,
+            TokenScope scope,
+            @Nullable List<String> topics,
+            Instant createdAt,
+            Instant expiresAt,
+            @Nullable Instant lastUsedAt,
+            boolean current) {}
 
     @PostMapping
     @Operation(
             summary = "Create a token, with your user name and password",
-            requestBody = @RequestBody(content = @Content(mediaType = "application/json", schema = @Schema(implementation = TokenRequest.class))))
+            requestBody =
+                    @RequestBody(
+                            content =
+                                    @Content(
+                                            mediaType = "application/json",
+                                            schema = @Schema(implementation = TokenRequest.class))))
     @AuthenticatesCaller
     @NotACommand(NotACommand.Reason.TOKEN)
     ResponseEntity<NewToken> make(
             @RequestHeader(name = HttpHeaders.AUTHORIZATION, required = false) @Nullable String authorization,
-            HttpServletRequest request) throws IOException {
-        String problem = TokenGrant.current().isPresent() ? "problem.token-needs-password" : "problem.wrong-credentials";
+            HttpServletRequest request)
+            throws IOException {
+        String problem =
+                TokenGrant.current().isPresent() ? "problem.token-needs-password" : "problem.wrong-credentials";
         PersonView known = BasicCredentials.parse(authorization)
                 .flatMap(it -> signIn.byPassword(it.username(), it.password(), request.getRemoteAddr()))
                 .orElseThrow(() -> new NotSignedIn(problem, BasicCredentials.CHALLENGE));
@@ -84,7 +110,9 @@ class TokenApi {
         Idempotency.authenticated(known.id());
         TokenTerms terms = policy.terms(known, reader.read(request));
         Tokens.Made made = tokens.make(known.id(), terms);
-        return ResponseEntity.status(HttpStatus.CREATED).body(new NewToken(made.id(), made.token(), made.expiresAt(), terms.name(), terms.scope(), terms.topics()));
+        return ResponseEntity.status(HttpStatus.CREATED)
+                .body(new NewToken(
+                        made.id(), made.token(), made.expiresAt(), terms.name(), terms.scope(), terms.topics()));
     }
 
     @GetMapping
@@ -94,7 +122,10 @@ class TokenApi {
                 tokens.of(principal.personId()).stream()
                         .map(it -> new OwnToken(
                                 it.id(),
-                                it.name(), it.scope(), it.topics(), it.createdAt(),
+                                it.name(),
+                                it.scope(),
+                                it.topics(),
+                                it.createdAt(),
                                 it.expiresAt(),
                                 it.lastUsedAt(),
                                 it.id().equals(principal.token())))

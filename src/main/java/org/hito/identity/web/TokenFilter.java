@@ -48,7 +48,8 @@ class TokenFilter extends OncePerRequestFilter {
             throws ServletException, IOException {
         Optional<TokenHolder> holder = holder(request);
         holder.ifPresent(TokenFilter::authenticate);
-        Optional<ProblemException> denial = holder.flatMap(it -> permission(it, request).denial());
+        Optional<ProblemException> denial =
+                holder.flatMap(it -> permission(it, request).denial());
         if (denial.isPresent()) {
             answers.send(denial.get(), request, response);
         } else {
@@ -70,12 +71,17 @@ class TokenFilter extends OncePerRequestFilter {
     private static Permission permission(TokenHolder holder, HttpServletRequest request) {
         TokenScope scope = holder.grant().scope();
         return scope.permission(holder.person())
-                .unless(scope == TokenScope.READ && !SAFE_METHODS.contains(request.getMethod()), () -> new NotAllowed("problem.token-reads-only"))
-                .unless(scope == TokenScope.WORKER && !ENGINE.matches(request), () -> new NotAllowed("problem.token-works-only"));
+                .unless(
+                        scope == TokenScope.READ && !SAFE_METHODS.contains(request.getMethod()),
+                        () -> new NotAllowed("problem.token-reads-only"))
+                .unless(
+                        scope == TokenScope.WORKER && !ENGINE.matches(request),
+                        () -> new NotAllowed("problem.token-works-only"));
     }
 
     private static void authenticate(TokenHolder holder) {
-        PersonAuthentication authentication = PersonAuthentication.now(holder.person(), holder.grant().id());
+        PersonAuthentication authentication =
+                PersonAuthentication.now(holder.person(), holder.grant().id());
         authentication.setDetails(holder.grant());
         SecurityContext context = SecurityContextHolder.createEmptyContext();
         context.setAuthentication(authentication);

@@ -45,10 +45,17 @@ class TokenPages {
     }
 
     /** @param topics separated by commas */
-    record TokenForm(@Nullable String name, @Nullable String scope, @Nullable String expiresAt, @Nullable String topics) {
+    record TokenForm(
+            @Nullable String name, @Nullable String scope, @Nullable String expiresAt, @Nullable String topics) {
 
         TokenRequest toRequest(@Nullable UUID serviceAccount) {
-            return new TokenRequest(name, scope, expiresAt, topics == null || topics.isBlank() ? null : List.of(topics.split(",", -1)), serviceAccount, null);
+            return new TokenRequest(
+                    name,
+                    scope,
+                    expiresAt,
+                    topics == null || topics.isBlank() ? null : List.of(topics.split(",", -1)),
+                    serviceAccount,
+                    null);
         }
     }
 
@@ -88,7 +95,8 @@ class TokenPages {
         PersonView issuer = people.current();
         try {
             TokenTerms terms = policy.terms(issuer, form.toRequest(serviceAccount));
-            return new ModelAndView(VIEW, "made", tokens.make(issuer.id(), terms).token());
+            return new ModelAndView(
+                    VIEW, "made", tokens.make(issuer.id(), terms).token());
         } catch (FieldsRefused refused) {
             return Refused.page(VIEW, refused).addObject("entered", form);
         }
@@ -99,13 +107,18 @@ class TokenPages {
     }
 
     private ModelAndView withServiceAccount(ModelAndView page, UUID id) {
-        page.addObject("account", accounts.get(id)).addObject("mayChange", people.permission(Role.ADMINISTRATOR).isGranted());
+        page.addObject("account", accounts.get(id))
+                .addObject("mayChange", people.permission(Role.ADMINISTRATOR).isGranted());
         return withTokens(page, people.find(id).orElseThrow());
     }
 
     private ModelAndView withTokens(ModelAndView page, PersonView owner) {
         TokenPolicy.Options options = policy.options(owner);
-        page.getModel().putIfAbsent("entered", new TokenForm("", TokenScope.READ.name(), options.usualDay().toString(), ""));
+        page.getModel()
+                .putIfAbsent(
+                        "entered",
+                        new TokenForm(
+                                "", TokenScope.READ.name(), options.usualDay().toString(), ""));
         return page.addObject("owner", owner).addObject("options", options).addObject("tokens", tokens.of(owner.id()));
     }
 }

@@ -32,12 +32,15 @@ class TokenRequestReader {
     }
 
     TokenRequest read(HttpServletRequest request) throws IOException {
-        // Ignoring a scope that was sent as a form or in the query would create a token with more rights than requested.
+        // Ignoring a scope that was sent as a form or in the query would create a token with more rights than
+        // requested.
         if (request.getParameterMap().keySet().stream()
-                .anyMatch(it -> request.getQueryString() == null || FIELD.matcher(it).find())) {
+                .anyMatch(it ->
+                        request.getQueryString() == null || FIELD.matcher(it).find())) {
             throw new BadInput("problem.token-needs-json");
         }
-        String body = StreamUtils.copyToString(request.getInputStream(), StandardCharsets.UTF_8).strip();
+        String body = StreamUtils.copyToString(request.getInputStream(), StandardCharsets.UTF_8)
+                .strip();
         try {
             TokenRequest sent = json.readValue(body.isEmpty() || body.equals("null") ? "{}" : body, TokenRequest.class);
             checks.start("create-token", sent).validate();

@@ -42,8 +42,9 @@ public class EventFeed {
 
     List<Event> select(long after, int limit, String condition, UnaryOperator<StatementSpec> parameters) {
         return parameters
-                .apply(jdbc.sql("SELECT * FROM integration_event event WHERE position > :after AND (%s) ORDER BY position LIMIT :limit"
-                        .formatted(condition)))
+                .apply(jdbc.sql(
+                        "SELECT * FROM integration_event event WHERE position > :after AND (%s) ORDER BY position LIMIT :limit"
+                                .formatted(condition)))
                 .param("after", after)
                 .param("limit", limit)
                 .query((row, n) -> new Event(

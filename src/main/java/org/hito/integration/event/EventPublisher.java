@@ -1,9 +1,9 @@
 package org.hito.integration.event;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.Objects;
 import java.sql.Timestamp;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import org.hito.audit.AuditOutbox;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.record.PublishedEvents;
@@ -38,7 +38,11 @@ class EventPublisher implements SmartInitializingSingleton {
     private final JsonMapper json;
 
     EventPublisher(
-            AuditOutbox outbox, RecordTypes types, JdbcTemplate jdbc, TransactionTemplate transaction, JsonMapper json) {
+            AuditOutbox outbox,
+            RecordTypes types,
+            JdbcTemplate jdbc,
+            TransactionTemplate transaction,
+            JsonMapper json) {
         this.outbox = outbox;
         this.types = types;
         this.jdbc = jdbc;

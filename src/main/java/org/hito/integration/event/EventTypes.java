@@ -1,11 +1,11 @@
 package org.hito.integration.event;
 
-import org.hito.platform.BadInput;
 import java.util.List;
 import java.util.Locale;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.PublishedEvents.Source;
 import org.hito.audit.record.RecordTypes;
+import org.hito.platform.BadInput;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 

@@ -36,9 +36,12 @@ public final class TableFile {
 
     /** Reads the first batch, while a failure can still become an error response. */
     public TableFile(
-            TableDescription table, ZoneId zone, Function<@Nullable String, PageOf<Map<String, @Nullable Object>>> batches) {
+            TableDescription table,
+            ZoneId zone,
+            Function<@Nullable String, PageOf<Map<String, @Nullable Object>>> batches) {
         this.name = table.name();
-        this.headings = table.columns().stream().map(TableDescription.Column::name).toList();
+        this.headings =
+                table.columns().stream().map(TableDescription.Column::name).toList();
         this.zone = zone;
         this.batches = batches;
         this.batch = batches.apply(null);
@@ -47,7 +50,8 @@ public final class TableFile {
     public void writeCsv(OutputStream out) throws IOException {
         Writer text = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
         text.write('\ufeff' + Csv.line(headings.toArray()));
-        writeRows(cells -> text.write(Csv.line(cells.stream().map(this::csvValue).toArray())));
+        writeRows(
+                cells -> text.write(Csv.line(cells.stream().map(this::csvValue).toArray())));
         text.flush();
     }
 
@@ -65,7 +69,8 @@ public final class TableFile {
             return new BigDecimal(number.stripTrailingZeros().toPlainString());
         }
         return value instanceof Instant time
-                ? DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time.truncatedTo(ChronoUnit.SECONDS).atZone(zone))
+                ? DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
+                        time.truncatedTo(ChronoUnit.SECONDS).atZone(zone))
                 : value;
     }
 
@@ -85,7 +90,8 @@ public final class TableFile {
             batch = batches.apply(batch.next());
             return true;
         } catch (RuntimeException failure) {
-            // As a cause, a broken database connection could pass for a client that left, and the response would end normally.
+            // As a cause, a broken database connection could pass for a client that left, and the response would end
+            // normally.
             IllegalStateException incomplete = new IllegalStateException("The table " + name + " is incomplete");
             incomplete.addSuppressed(failure);
             throw incomplete;

@@ -53,7 +53,15 @@ public class TableReader {
     private final MessageSource texts;
     private final TransactionTemplate transaction;
 
-    TableReader(JdbcClient jdbc, InitiativeAccess access, People people, CommunityCalendar calendar, KnownDifferences differences, PublicUrl publicUrl, MessageSource texts, TransactionTemplate transaction) {
+    TableReader(
+            JdbcClient jdbc,
+            InitiativeAccess access,
+            People people,
+            CommunityCalendar calendar,
+            KnownDifferences differences,
+            PublicUrl publicUrl,
+            MessageSource texts,
+            TransactionTemplate transaction) {
         this.jdbc = jdbc;
         this.access = access;
         this.people = people;
@@ -65,7 +73,8 @@ public class TableReader {
     }
 
     /** A part of a file. Neither a database connection nor earlier rows are kept between two calls. */
-    public PageOf<Map<String, @Nullable Object>> batch(LiveTables.Declared declared, @Nullable UUID initiative, @Nullable String after) {
+    public PageOf<Map<String, @Nullable Object>> batch(
+            LiveTables.Declared declared, @Nullable UUID initiative, @Nullable String after) {
         if (after != null) {
             ReadOnce.clear();
         }
@@ -155,12 +164,15 @@ public class TableReader {
     /** A row gets a warning if it, or the record on whose page it is shown, is known to differ from the audit log. */
     private void addLinksAndWarnings(List<Map<String, @Nullable Object>> rows) {
         Set<String> changed = differences.current().stream()
-                .flatMap(it -> Stream.concat(Stream.ofNullable(it.path()), it.subject().stream().map(UUID::toString)))
+                .flatMap(it -> Stream.concat(
+                        Stream.ofNullable(it.path()), it.subject().stream().map(UUID::toString)))
                 .collect(Collectors.toSet());
         for (Map<String, @Nullable Object> row : rows) {
             String path = String.valueOf(row.get(URL));
             row.put(URL, publicUrl.of(path));
-            row.put(WARNING, changed.contains(path) || changed.contains(RowBatch.id(row)) ? differences.warning() : null);
+            row.put(
+                    WARNING,
+                    changed.contains(path) || changed.contains(RowBatch.id(row)) ? differences.warning() : null);
         }
     }
 }

@@ -45,8 +45,12 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
     private static final String URL = "url";
 
     public record WebhookRequest(
-            @Schema(description = "The receiver's HTTP or HTTPS address.", requiredMode = Schema.RequiredMode.REQUIRED) @Nullable String url,
-            @Schema(description = "Event types, or patterns such as `hito.milestone.*`. Absent or empty means all.") @Nullable List<String> types,
+            @Schema(description = "The receiver's HTTP or HTTPS address.", requiredMode = Schema.RequiredMode.REQUIRED)
+                    @Nullable
+                    String url,
+            @Schema(description = "Event types, or patterns such as `hito.milestone.*`. Absent or empty means all.")
+                    @Nullable
+                    List<String> types,
             @Schema(description = "The default is the URL's host.") @Nullable String name,
             @Schema(description = "`CLOUDEVENTS`, the default, or `TEAMS`.") @Nullable String format) {
 
@@ -66,7 +70,15 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
     private final TransactionTemplate transaction;
     private final Clock clock;
 
-    CreateWebhook(Webhooks webhooks, WebhookTable table, EventFeed feed, EventTypes eventTypes, AddressGuard guard, Trail trail, TransactionTemplate transaction, Clock clock) {
+    CreateWebhook(
+            Webhooks webhooks,
+            WebhookTable table,
+            EventFeed feed,
+            EventTypes eventTypes,
+            AddressGuard guard,
+            Trail trail,
+            TransactionTemplate transaction,
+            Clock clock) {
         this.webhooks = webhooks;
         this.table = table;
         this.feed = feed;
@@ -110,7 +122,9 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
                     feed.head(),
                     null);
             table.add(webhook);
-            trail.record(webhook.auditEntry(WebhookRecords.CREATED).with("eventTypes", types).with("format", format.name()));
+            trail.record(webhook.auditEntry(WebhookRecords.CREATED)
+                    .with("eventTypes", types)
+                    .with("format", format.name()));
         });
         return secret;
     }

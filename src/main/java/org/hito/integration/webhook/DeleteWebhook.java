@@ -9,7 +9,15 @@ import org.hito.platform.Permission;
 import org.springframework.http.HttpStatus;
 
 /** Deletes a webhook with its queue and its delivery log. */
-@CommandRoute(name = "delete-webhook", summary = "Delete a webhook with its pending deliveries and its log", page = "/webhooks/{id}/delete", api = "DELETE /api/webhooks/{id}", status = HttpStatus.NO_CONTENT, may = "delete", notice = "webhooks.deleted", back = "/webhooks")
+@CommandRoute(
+        name = "delete-webhook",
+        summary = "Delete a webhook with its pending deliveries and its log",
+        page = "/webhooks/{id}/delete",
+        api = "DELETE /api/webhooks/{id}",
+        status = HttpStatus.NO_CONTENT,
+        may = "delete",
+        notice = "webhooks.deleted",
+        back = "/webhooks")
 @Irreversible("confirm.delete-webhook")
 public class DeleteWebhook implements ButtonCommand<Webhook, None> {
 

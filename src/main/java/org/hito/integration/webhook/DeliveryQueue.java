@@ -28,7 +28,13 @@ class DeliveryQueue {
     private final TransactionTemplate transaction;
     private final Clock clock;
 
-    DeliveryQueue(EventFeed feed, WebhookMessages messages, WebhookTable webhooks, WebhookDeliveryTable deliveries, TransactionTemplate transaction, Clock clock) {
+    DeliveryQueue(
+            EventFeed feed,
+            WebhookMessages messages,
+            WebhookTable webhooks,
+            WebhookDeliveryTable deliveries,
+            TransactionTemplate transaction,
+            Clock clock) {
         this.feed = feed;
         this.messages = messages;
         this.webhooks = webhooks;

@@ -8,7 +8,12 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
 /** Stops sending. Events are still queued. */
-@CommandRoute(name = "pause-webhook", summary = "Pause a webhook; its events wait until it is resumed", page = "/webhooks/{id}/pause", may = "pause", notice = "webhooks.paused")
+@CommandRoute(
+        name = "pause-webhook",
+        summary = "Pause a webhook; its events wait until it is resumed",
+        page = "/webhooks/{id}/pause",
+        may = "pause",
+        notice = "webhooks.paused")
 public class PauseWebhook implements ButtonCommand<Webhook, None> {
 
     private final Webhooks webhooks;

@@ -10,8 +10,13 @@ import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 
 /** Queues one delivery again, whatever its state. */
-@CommandRoute(name = "redeliver-event", summary = "Send one delivery of a webhook again", page = "/webhooks/{id}/deliveries/{delivery}/redeliver", notice = "webhooks.redelivered")
-public class RedeliverEvent implements ButtonCommand<RedeliverEvent.Subject, WebhookDelivery>, SubjectLoader<RedeliverEvent.Subject> {
+@CommandRoute(
+        name = "redeliver-event",
+        summary = "Send one delivery of a webhook again",
+        page = "/webhooks/{id}/deliveries/{delivery}/redeliver",
+        notice = "webhooks.redelivered")
+public class RedeliverEvent
+        implements ButtonCommand<RedeliverEvent.Subject, WebhookDelivery>, SubjectLoader<RedeliverEvent.Subject> {
 
     private static final String NOT_FOUND = "problem.webhook-delivery-not-found";
 
@@ -44,7 +49,9 @@ public class RedeliverEvent implements ButtonCommand<RedeliverEvent.Subject, Web
 
     @Override
     public WebhookDelivery execute(Subject subject) {
-        WebhookDelivery delivery = deliveries.restart(subject.webhook().id(), subject.delivery()).orElseThrow(() -> new NotFound(NOT_FOUND));
+        WebhookDelivery delivery = deliveries
+                .restart(subject.webhook().id(), subject.delivery())
+                .orElseThrow(() -> new NotFound(NOT_FOUND));
         trail.record(subject.webhook().auditEntry(WebhookRecords.REDELIVERED).with("count", 1));
         return delivery;
     }

@@ -7,7 +7,12 @@ import org.hito.command.None;
 import org.hito.platform.Permission;
 
 /** Queues every event whose latest attempt failed for an attempt now. */
-@CommandRoute(name = "redeliver-failed-events", summary = "Send all failed deliveries of a webhook again", page = "/webhooks/{id}/redeliver", may = "redeliver", notice = "webhooks.redelivered")
+@CommandRoute(
+        name = "redeliver-failed-events",
+        summary = "Send all failed deliveries of a webhook again",
+        page = "/webhooks/{id}/redeliver",
+        may = "redeliver",
+        notice = "webhooks.redelivered")
 public class RedeliverFailedEvents implements ButtonCommand<Webhook, None> {
 
     private final Webhooks webhooks;

@@ -7,7 +7,12 @@ import org.hito.command.Irreversible;
 import org.hito.platform.Permission;
 
 /** Replaces the signing secret at once. Retries cover the time until the receiver has the new one. */
-@CommandRoute(name = "replace-webhook-secret", summary = "Replace the signing secret of a webhook", page = "/webhooks/{id}/secret", may = "replace-secret", customPage = true)
+@CommandRoute(
+        name = "replace-webhook-secret",
+        summary = "Replace the signing secret of a webhook",
+        page = "/webhooks/{id}/secret",
+        may = "replace-secret",
+        customPage = true)
 @Irreversible("confirm.replace-webhook-secret")
 public class ReplaceWebhookSecret implements ButtonCommand<Webhook, WebhookSecret> {
 

@@ -8,7 +8,12 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
 /** Ends a pause and sends all undelivered events. */
-@CommandRoute(name = "resume-webhook", summary = "Resume a paused webhook and send its undelivered events", page = "/webhooks/{id}/resume", may = "resume", notice = "webhooks.resumed")
+@CommandRoute(
+        name = "resume-webhook",
+        summary = "Resume a paused webhook and send its undelivered events",
+        page = "/webhooks/{id}/resume",
+        may = "resume",
+        notice = "webhooks.resumed")
 public class ResumeWebhook implements ButtonCommand<Webhook, None> {
 
     private final Webhooks webhooks;

@@ -9,7 +9,13 @@ import org.hito.platform.Permission;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Sends a test message at once, even to a paused webhook, and waits for the result. */
-@CommandRoute(name = "send-test-event", summary = "Send a test event to a webhook and return the result", page = "/webhooks/{id}/test", may = "test", notice = "webhooks.test.delivered", transactional = false)
+@CommandRoute(
+        name = "send-test-event",
+        summary = "Send a test event to a webhook and return the result",
+        page = "/webhooks/{id}/test",
+        may = "test",
+        notice = "webhooks.test.delivered",
+        transactional = false)
 public class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
 
     private final Webhooks webhooks;
@@ -19,7 +25,13 @@ public class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
     private final Trail trail;
     private final TransactionTemplate transaction;
 
-    SendTestEvent(Webhooks webhooks, WebhookMessages messages, WebhookClient client, DeliveryQueue queue, Trail trail, TransactionTemplate transaction) {
+    SendTestEvent(
+            Webhooks webhooks,
+            WebhookMessages messages,
+            WebhookClient client,
+            DeliveryQueue queue,
+            Trail trail,
+            TransactionTemplate transaction) {
         this.webhooks = webhooks;
         this.messages = messages;
         this.client = client;

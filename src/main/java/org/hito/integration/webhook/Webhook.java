@@ -38,7 +38,9 @@ public record Webhook(
     }
 
     TrailEntry auditEntry(String event) {
-        return TrailEntry.of(AuditStream.SYSTEM, event).with("webhook", id.toString()).with("address", origin());
+        return TrailEntry.of(AuditStream.SYSTEM, event)
+                .with("webhook", id.toString())
+                .with("address", origin());
     }
 
     @Override

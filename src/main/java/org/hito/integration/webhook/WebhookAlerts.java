@@ -49,10 +49,14 @@ public class WebhookAlerts implements AwaitedActs, MeterBinder {
     @Override
     public void bindTo(MeterRegistry registry) {
         List<Backlog> all = deliveries.backlogs(null);
-        Gauge.builder("hito.webhooks.failing", () -> all.stream().filter(this::isFailing).count())
+        Gauge.builder(
+                        "hito.webhooks.failing",
+                        () -> all.stream().filter(this::isFailing).count())
                 .description("Webhooks with a delivery that has been failing for a minute or more.")
                 .register(registry);
-        Gauge.builder("hito.webhooks.undelivered", () -> all.stream().mapToInt(it -> it.pending() + it.failed()).sum())
+        Gauge.builder("hito.webhooks.undelivered", () -> all.stream()
+                        .mapToInt(it -> it.pending() + it.failed())
+                        .sum())
                 .description("Webhook deliveries that are pending or have failed.")
                 .register(registry);
     }

@@ -54,7 +54,8 @@ class WebhookDeliveryTable {
                                  min(d.failing_since) AS first_failure
                           FROM integration_delivery d WHERE d.webhook = w.id AND state <> 'DELIVERED' AND %s) backlog
                         WHERE w.id = coalesce(CAST(? AS uuid), w.id) ORDER BY w.created_at, w.id
-                        """.formatted(NOT_A_TEST))
+                        """
+                                .formatted(NOT_A_TEST))
                 .param(webhook)
                 .query((row, number) -> {
                     Timestamp since = row.getTimestamp("first_failure");
@@ -82,7 +83,8 @@ class WebhookDeliveryTable {
                         """
                         SELECT d.* FROM integration_delivery d JOIN integration_webhook w ON w.id = d.webhook
                         WHERE d.webhook = :webhook AND %s ORDER BY d.next_attempt_at, d.seq LIMIT 1
-                        """.formatted(DUE))
+                        """
+                                .formatted(DUE))
                 .param("webhook", webhook)
                 .param("now", Timestamp.from(now))
                 .query(ROW)
@@ -122,18 +124,24 @@ class WebhookDeliveryTable {
 
     /** Makes the deliveries that an outage held up due at once. One that the receiver rejected earlier keeps its schedule. */
     void releaseBacklog(UUID webhook, Instant outageStart) {
-        jdbc.sql("UPDATE integration_delivery SET next_attempt_at = created_at WHERE webhook = ? AND state = 'PENDING' AND failing_since >= ?")
+        jdbc.sql(
+                        "UPDATE integration_delivery SET next_attempt_at = created_at WHERE webhook = ? AND state = 'PENDING' AND failing_since >= ?")
                 .params(webhook, Timestamp.from(outageStart))
                 .update();
     }
 
     Optional<WebhookDelivery> restart(UUID webhook, UUID id) {
-        return jdbc.sql(RESTART + "id = ? RETURNING *").params(webhook, id).query(ROW).optional();
+        return jdbc.sql(RESTART + "id = ? RETURNING *")
+                .params(webhook, id)
+                .query(ROW)
+                .optional();
     }
 
     /** Restarts the events whose latest attempt failed, and returns their number. */
     int restartFailed(UUID webhook) {
-        return jdbc.sql(RESTART + "state <> 'DELIVERED' AND failure IS NOT NULL AND " + NOT_A_TEST).param(webhook).update();
+        return jdbc.sql(RESTART + "state <> 'DELIVERED' AND failure IS NOT NULL AND " + NOT_A_TEST)
+                .param(webhook)
+                .update();
     }
 
     void deleteFinished(Instant before) {

@@ -35,7 +35,13 @@ class WebhookDispatcher {
     private final Clock clock;
     private boolean failureLogged;
 
-    WebhookDispatcher(WebhookTable webhooks, WebhookDeliveryTable deliveries, DeliveryQueue queue, WebhookClient client, WebhookSettings settings, Clock clock) {
+    WebhookDispatcher(
+            WebhookTable webhooks,
+            WebhookDeliveryTable deliveries,
+            DeliveryQueue queue,
+            WebhookClient client,
+            WebhookSettings settings,
+            Clock clock) {
         this.webhooks = webhooks;
         this.deliveries = deliveries;
         this.queue = queue;
@@ -82,11 +88,13 @@ class WebhookDispatcher {
     private void sendDue(UUID id, UUID claim) {
         try {
             while (!senders.isShutdown()) {
-                WebhookDelivery delivery = deliveries.nextDue(id, clock.instant()).orElse(null);
+                WebhookDelivery delivery =
+                        deliveries.nextDue(id, clock.instant()).orElse(null);
                 if (delivery == null) {
                     break;
                 }
-                Webhook webhook = webhooks.renewClaim(id, claim, clock.instant()).orElse(null);
+                Webhook webhook =
+                        webhooks.renewClaim(id, claim, clock.instant()).orElse(null);
                 if (webhook == null) {
                     break;
                 }

@@ -28,7 +28,8 @@ class WebhookMessages {
     private final JsonMapper json;
     private final Clock clock;
 
-    WebhookMessages(CloudEvents cloudEvents, EventTypes types, PublicUrl url, Phrases phrases, JsonMapper json, Clock clock) {
+    WebhookMessages(
+            CloudEvents cloudEvents, EventTypes types, PublicUrl url, Phrases phrases, JsonMapper json, Clock clock) {
         this.cloudEvents = cloudEvents;
         this.types = types;
         this.url = url;
@@ -38,10 +39,11 @@ class WebhookMessages {
     }
 
     Message of(Webhook webhook, Event event) {
-        String body = switch (webhook.format()) {
-            case CLOUDEVENTS -> cloudEvents.json(event);
-            case TEAMS -> teamsMessage(event);
-        };
+        String body =
+                switch (webhook.format()) {
+                    case CLOUDEVENTS -> cloudEvents.json(event);
+                    case TEAMS -> teamsMessage(event);
+                };
         return new Message(event.id().toString(), event.type(), body);
     }
 

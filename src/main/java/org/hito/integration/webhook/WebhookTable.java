@@ -27,16 +27,24 @@ class WebhookTable {
     }
 
     List<Webhook> all() {
-        return jdbc.sql("SELECT * FROM integration_webhook ORDER BY created_at, id").query(ROW).list();
+        return jdbc.sql("SELECT * FROM integration_webhook ORDER BY created_at, id")
+                .query(ROW)
+                .list();
     }
 
     Optional<Webhook> find(UUID id) {
-        return jdbc.sql("SELECT * FROM integration_webhook WHERE id = ?").param(id).query(ROW).optional();
+        return jdbc.sql("SELECT * FROM integration_webhook WHERE id = ?")
+                .param(id)
+                .query(ROW)
+                .optional();
     }
 
     /** Transactions lock the webhook before they change its deliveries. */
     Optional<Webhook> lock(UUID id) {
-        return jdbc.sql("SELECT * FROM integration_webhook WHERE id = ? FOR UPDATE").param(id).query(ROW).optional();
+        return jdbc.sql("SELECT * FROM integration_webhook WHERE id = ? FOR UPDATE")
+                .param(id)
+                .query(ROW)
+                .optional();
     }
 
     void add(Webhook it) {
@@ -56,11 +64,15 @@ class WebhookTable {
     }
 
     void setPaused(UUID id, boolean paused) {
-        jdbc.sql("UPDATE integration_webhook SET paused = ? WHERE id = ?").params(paused, id).update();
+        jdbc.sql("UPDATE integration_webhook SET paused = ? WHERE id = ?")
+                .params(paused, id)
+                .update();
     }
 
     void setSecret(WebhookSecret it) {
-        jdbc.sql("UPDATE integration_webhook SET secret = ? WHERE id = ?").params(it.secret(), it.id()).update();
+        jdbc.sql("UPDATE integration_webhook SET secret = ? WHERE id = ?")
+                .params(it.secret(), it.id())
+                .update();
     }
 
     void markFailing(UUID id, Instant since, Instant nextProbe) {
@@ -70,14 +82,17 @@ class WebhookTable {
     }
 
     void markRecovered(UUID id) {
-        jdbc.sql("UPDATE integration_webhook SET failing_since = NULL, next_probe_at = NULL WHERE id = ?").param(id).update();
+        jdbc.sql("UPDATE integration_webhook SET failing_since = NULL, next_probe_at = NULL WHERE id = ?")
+                .param(id)
+                .update();
     }
 
     /** Returns false if another instance has advanced the webhook since it was read. */
     boolean advance(Webhook webhook, long position) {
         return jdbc.sql("UPDATE integration_webhook SET feed_position = ? WHERE id = ? AND feed_position = ?")
-                .params(position, webhook.id(), webhook.feedPosition())
-                .update() == 1;
+                        .params(position, webhook.id(), webhook.feedPosition())
+                        .update()
+                == 1;
     }
 
     /** Claims the webhooks that have due deliveries and no sender. */
@@ -90,7 +105,8 @@ class WebhookTable {
                             AND EXISTS (SELECT 1 FROM integration_delivery d WHERE d.webhook = w.id AND %s)
                           FOR UPDATE SKIP LOCKED)
                         RETURNING id
-                        """.formatted(WebhookDeliveryTable.DUE))
+                        """
+                                .formatted(WebhookDeliveryTable.DUE))
                 .param("claim", claim)
                 .param("now", Timestamp.from(now))
                 .param("until", Timestamp.from(now.plus(CLAIM)))
@@ -100,7 +116,8 @@ class WebhookTable {
 
     /** Empty if the webhook was paused, deleted or claimed by another sender. */
     Optional<Webhook> renewClaim(UUID id, UUID claim, Instant now) {
-        return jdbc.sql("UPDATE integration_webhook SET claimed_until = ? WHERE id = ? AND claim = ? AND NOT paused RETURNING *")
+        return jdbc.sql(
+                        "UPDATE integration_webhook SET claimed_until = ? WHERE id = ? AND claim = ? AND NOT paused RETURNING *")
                 .params(Timestamp.from(now.plus(CLAIM)), id, claim)
                 .query(ROW)
                 .optional();

@@ -7,8 +7,8 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.integration.webhook.WebhookDeliveryTable.Backlog;
 import org.hito.integration.webhook.WebhookDelivery.DeliveryState;
+import org.hito.integration.webhook.WebhookDeliveryTable.Backlog;
 import org.hito.integration.webhook.WebhookView.WebhookStatus;
 import org.hito.platform.Cursor;
 import org.hito.platform.Ids;
@@ -51,7 +51,8 @@ public class Webhooks implements SubjectLoader<Webhook>, ApiView<Webhook, Webhoo
     }
 
     /** Newest first. */
-    public PageOf<WebhookDelivery> log(Webhook webhook, @Nullable DeliveryState state, @Nullable String after, int limit) {
+    public PageOf<WebhookDelivery> log(
+            Webhook webhook, @Nullable DeliveryState state, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 1);
         long before = cursor == null ? Long.MAX_VALUE : cursor.number(0);
         return PageOf.cut(deliveries.log(webhook.id(), state, before, limit + 1), limit, it -> Cursor.of(it.seq()));
@@ -80,7 +81,8 @@ public class Webhooks implements SubjectLoader<Webhook>, ApiView<Webhook, Webhoo
 
     @Override
     public WebhookView view(Webhook webhook) {
-        return toView(deliveries.backlogs(webhook.id()).stream().findFirst().orElseThrow(() -> new NotFound(NOT_FOUND)));
+        return toView(
+                deliveries.backlogs(webhook.id()).stream().findFirst().orElseThrow(() -> new NotFound(NOT_FOUND)));
     }
 
     private WebhookView toView(Backlog backlog) {

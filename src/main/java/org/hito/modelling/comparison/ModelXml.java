@@ -69,8 +69,10 @@ final class ModelXml {
             if (skipped.test(child)) {
                 continue;
             }
-            if (name(child).matches("camunda.(in|out)putParameter") && children(child).isEmpty()) {
-                String line = child.getAttribute("name") + " = " + child.getTextContent().strip();
+            if (name(child).matches("camunda.(in|out)putParameter")
+                    && children(child).isEmpty()) {
+                String line = child.getAttribute("name") + " = "
+                        + child.getTextContent().strip();
                 values.merge(prefix + name(child), line, (before, next) -> before + "\n" + next);
                 continue;
             }

@@ -130,7 +130,8 @@ final class ProcessOutline {
             case "camunda.dueDate" -> expressions.dueDate(value);
             case "timerEventDefinition.timeDuration" -> expressions.duration(value);
             case "timerEventDefinition.timeCycle" -> expressions.cycle(value);
-            case "attachedToRef", "parent", "messageEventDefinition.messageRef", "errorEventDefinition.errorRef" -> reference(value);
+            case "attachedToRef", "parent", "messageEventDefinition.messageRef", "errorEventDefinition.errorRef" ->
+                reference(value);
             default -> wording.value(value);
         };
     }

@@ -29,7 +29,9 @@ public class StartBulkMigration
         implements InputCommand<ModelRelease, StartBulkMigration.BulkMigrationRequest, BulkProgress> {
 
     /** @param skipped CATCH_UP or WAIVE */
-    public record BulkMigrationRequest(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds, @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String skipped) {}
+    public record BulkMigrationRequest(
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String skipped) {}
 
     private final BulkQueue queue;
     private final ModelReleases releases;

@@ -38,7 +38,10 @@ class ReleaseDownloads {
 
     @GetMapping({"/api/model-releases/{id}/file", "/model-releases/{id}/file"})
     @Operation(summary = "Download one file of a release")
-    @ApiResponse(responseCode = "200", description = "The file", content = @Content(mediaType = "application/octet-stream"))
+    @ApiResponse(
+            responseCode = "200",
+            description = "The file",
+            content = @Content(mediaType = "application/octet-stream"))
     ResponseEntity<byte[]> file(@PathVariable String id, @RequestParam(defaultValue = "") String name) {
         byte[] content = releases.allFiles(releases.visible(id).id()).get(name);
         if (content == null) {

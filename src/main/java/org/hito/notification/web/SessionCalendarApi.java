@@ -34,7 +34,10 @@ class SessionCalendarApi {
 
     @GetMapping({"/api/sessions/{id}/calendar", "/sessions/{id}/calendar.ics"})
     @Operation(summary = "Download a session as an iCalendar file")
-    @ApiResponse(responseCode = "200", description = "An iCalendar file", content = @Content(mediaType = "text/calendar"))
+    @ApiResponse(
+            responseCode = "200",
+            description = "An iCalendar file",
+            content = @Content(mediaType = "text/calendar"))
     ResponseEntity<byte[]> calendar(@PathVariable String id) {
         byte[] file = calendar.file(access.visible(Ids.of(id))).getBytes(StandardCharsets.UTF_8);
         return ResponseEntity.ok()

@@ -37,7 +37,8 @@ public class SignAgreement implements FormCommand<Initiative, None>, ApiView<Ini
     private final Signatures signatures;
     private final People people;
 
-    SignAgreement(ReadAgreement read, TeamAccess team, CommunityCalendar calendar, Signatures signatures, People people) {
+    SignAgreement(
+            ReadAgreement read, TeamAccess team, CommunityCalendar calendar, Signatures signatures, People people) {
         this.read = read;
         this.team = team;
         this.calendar = calendar;

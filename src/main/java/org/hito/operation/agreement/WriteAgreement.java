@@ -34,7 +34,8 @@ import tools.jackson.databind.json.JsonMapper;
         operation = "agreement_write",
         back = "/initiatives/{id}/agreement")
 @CommandForm(title = "agreement.write")
-public class WriteAgreement implements FormCommand<Initiative, None>, ApiView<Initiative, AgreementView>, Edit<Initiative> {
+public class WriteAgreement
+        implements FormCommand<Initiative, None>, ApiView<Initiative, AgreementView>, Edit<Initiative> {
 
     private final Agreements agreements;
     private final TeamAccess team;

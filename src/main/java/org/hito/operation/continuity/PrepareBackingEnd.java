@@ -24,7 +24,8 @@ import org.hito.platform.Permission;
         customPage = true)
 public class PrepareBackingEnd
         implements InputCommand<PrepareBackingEnd.Subject, SentPreparation, Backing>,
-                SubjectLoader<PrepareBackingEnd.Subject>, InlineEdit<PrepareBackingEnd.Subject> {
+                SubjectLoader<PrepareBackingEnd.Subject>,
+                InlineEdit<PrepareBackingEnd.Subject> {
 
     public record Subject(Initiative initiative, Backing backing) {}
 
@@ -65,13 +66,14 @@ public class PrepareBackingEnd
 
     @Override
     public List<EditField> fields(Subject subject, Target posted) {
-        return List.of(
-                EditField.of("prepared", "operation.backing.how", subject.backing().prepared()));
+        return List.of(EditField.of(
+                "prepared", "operation.backing.how", subject.backing().prepared()));
     }
 
     @Override
     public ChangeLog changes(Subject subject) {
-        return ChangeLog.ofInitiative(subject.initiative().id(), "operation.backing-prepared").about(subject.backing().id());
+        return ChangeLog.ofInitiative(subject.initiative().id(), "operation.backing-prepared")
+                .about(subject.backing().id());
     }
 
     @Override

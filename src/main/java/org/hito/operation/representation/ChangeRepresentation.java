@@ -25,7 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "representation_change",
         notice = "representation.recorded")
 @CommandForm(title = "representation.record")
-public class ChangeRepresentation implements FormCommand<Representation, Representation>, Versioned<Representation>, Edit<Representation> {
+public class ChangeRepresentation
+        implements FormCommand<Representation, Representation>, Versioned<Representation>, Edit<Representation> {
 
     private final RecordRepresentation record;
     private final TeamAccess team;
@@ -49,7 +50,8 @@ public class ChangeRepresentation implements FormCommand<Representation, Represe
 
     @Override
     public ChangeLog changes(Representation last) {
-        return ChangeLog.ofInitiative(last.initiative(), "operation.representation-changed").about(last.id());
+        return ChangeLog.ofInitiative(last.initiative(), "operation.representation-changed")
+                .about(last.id());
     }
 
     @Override

@@ -8,7 +8,10 @@ final class ActionLiveTable {
     private ActionLiveTable() {}
 
     static LiveTable of() {
-        return LiveTable.of("actions", "operation_action it JOIN operation_year y ON y.id = it.year", "/initiatives/{y.initiative}/years/{y.year}")
+        return LiveTable.of(
+                        "actions",
+                        "operation_action it JOIN operation_year y ON y.id = it.year",
+                        "/initiatives/{y.initiative}/years/{y.year}")
                 .visibleIf(YearRecords::seesYear)
                 .initiative("y.initiative")
                 .integer("year", "y.year")

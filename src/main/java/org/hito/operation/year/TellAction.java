@@ -31,7 +31,10 @@ import org.springframework.transaction.annotation.Transactional;
         api = "POST /api/initiatives/{id}/years/{year:number}/actions/{action}",
         operation = "year_tell",
         customPage = true)
-public class TellAction implements InputCommand<PlannedAction, SentProgress, None>, ApiView<PlannedAction, YearView>, InlineEdit<PlannedAction> {
+public class TellAction
+        implements InputCommand<PlannedAction, SentProgress, None>,
+                ApiView<PlannedAction, YearView>,
+                InlineEdit<PlannedAction> {
 
     /**
      * @param note null leaves what was said before
@@ -91,16 +94,23 @@ public class TellAction implements InputCommand<PlannedAction, SentProgress, Non
     @Override
     public List<EditField> fields(PlannedAction subject, Target posted) {
         return List.of(
-                EditField.of("progress", "operation.tell.progress", subject.action().progress()),
+                EditField.of(
+                        "progress", "operation.tell.progress", subject.action().progress()),
                 EditField.of("lastNote", "operation.tell.note", subject.action().note()),
-                EditField.of("plannedEnd", "conflict.action-end", subject.action().end()),
+                EditField.of(
+                        "plannedEnd", "conflict.action-end", subject.action().end()),
                 EditField.of("note", "operation.tell.note", null),
                 EditField.of("end", "operation.tell.end", null));
     }
 
     @Override
     public ChangeLog changes(PlannedAction subject) {
-        return ChangeLog.ofInitiative(subject.year().initiative(), "operation.action-told", "operation.action-told-by-owner", "operation.action-moved").about(subject.year().number(), subject.action().name());
+        return ChangeLog.ofInitiative(
+                        subject.year().initiative(),
+                        "operation.action-told",
+                        "operation.action-told-by-owner",
+                        "operation.action-moved")
+                .about(subject.year().number(), subject.action().name());
     }
 
     @Override

@@ -88,7 +88,10 @@ class YearRecords implements RecordDeclaration {
     /** The SQL condition that the user may read the year {@code y}. */
     static String seesYear(SearchScope scope) {
         return "%s AND (%s OR NOT %s)"
-                .formatted(scope.sees("y.initiative"), scope.worksIn("y.initiative"), ReaderScope.recusedFromLatest("y.initiative"));
+                .formatted(
+                        scope.sees("y.initiative"),
+                        scope.worksIn("y.initiative"),
+                        ReaderScope.recusedFromLatest("y.initiative"));
     }
 
     private static List<Link> links(HistoryEntry entry) {

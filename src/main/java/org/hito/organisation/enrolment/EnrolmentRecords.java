@@ -79,12 +79,12 @@ class EnrolmentRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("enrolment", "enrolment")
                 .liveTable(LiveTable.of("enrolments", "enrolment it", "/enrolments/{it.id}")
-                .initiative("it.initiative")
-                .organisation("it.organisation")
-                .code("chainLink", "it.chain_link", "ChainLink")
-                .code("status", "it.status", "status")
-                .time("requestedAt", "it.requested_at")
-                .time("decidedAt", "it.decided_at"))
+                        .initiative("it.initiative")
+                        .organisation("it.organisation")
+                        .code("chainLink", "it.chain_link", "ChainLink")
+                        .code("status", "it.status", "status")
+                        .time("requestedAt", "it.requested_at")
+                        .time("decidedAt", "it.decided_at"))
                 .readableBy(READERS)
                 .notSearchable("It has no name; the search finds the firm, whose page lists its enrolments")
                 .events(

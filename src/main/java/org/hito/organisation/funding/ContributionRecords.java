@@ -8,13 +8,13 @@ import static org.hito.audit.Comparison.STATUS;
 import static org.hito.audit.record.ReadRule.READERS;
 import static org.hito.audit.record.RetentionClass.MONEY;
 
-import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
@@ -81,7 +81,7 @@ class ContributionRecords implements RecordDeclaration {
                                 "actor.contribution-spending-refused",
                                 "actor.contribution-spent",
                                 "actor.contribution-withdrawn")
-                .with(contributionEvents())
+                        .with(contributionEvents())
                         .retainedAs(MONEY)
                         .ownedBy("initiative")
                         .referencesOrganisation("organisation")

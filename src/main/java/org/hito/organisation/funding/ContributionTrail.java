@@ -55,7 +55,9 @@ class ContributionTrail {
                         movement.kind() == Movement.Kind.RECEIVED
                                 ? it.received().add(movement.amount())
                                 : it.received())
-                .with(movement.kind() == Movement.Kind.RECEIVED ? "receipt" : "expense", movement.id().toString())
+                .with(
+                        movement.kind() == Movement.Kind.RECEIVED ? "receipt" : "expense",
+                        movement.id().toString())
                 .with("moved", movement.amount())
                 .with("day", movement.day().toString())
                 .with("concept", movement.concept())

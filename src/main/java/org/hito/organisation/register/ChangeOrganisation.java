@@ -31,7 +31,8 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "actor_change",
         notice = "actor.changed")
 @CommandForm(title = "actor.change.title", button = "actor.change.do", branching = true)
-public class ChangeOrganisation implements FormCommand<Organisation, Organisation>, Versioned<Organisation>, Edit<Organisation> {
+public class ChangeOrganisation
+        implements FormCommand<Organisation, Organisation>, Versioned<Organisation>, Edit<Organisation> {
 
     private final Organisations organisations;
     private final OrganisationForm form;
@@ -58,7 +59,8 @@ public class ChangeOrganisation implements FormCommand<Organisation, Organisatio
 
     @Override
     public ChangeLog changes(Organisation organisation) {
-        return ChangeLog.of(AuditStream.SYSTEM, "actor.organisation-changed", "actor.organisations-merged").about(organisation.id());
+        return ChangeLog.of(AuditStream.SYSTEM, "actor.organisation-changed", "actor.organisations-merged")
+                .about(organisation.id());
     }
 
     /** Each organisation has its own draft of the form. */

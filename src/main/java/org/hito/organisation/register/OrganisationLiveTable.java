@@ -17,7 +17,8 @@ final class OrganisationLiveTable {
                         """
                         EXISTS (SELECT 1 FROM actor a JOIN initiative_view i ON i.id = a.initiative
                                 WHERE a.organisation = it.id AND i.id = :initiative AND %s)
-                        """.formatted(InitiativeAccess.SEEN))
+                        """
+                                .formatted(InitiativeAccess.SEEN))
                 .text("name", "it.name")
                 .text("taxId", "it.tax_id", digits -> new TaxId(digits).toString())
                 .code("kind", "it.kind", "ActorKind")

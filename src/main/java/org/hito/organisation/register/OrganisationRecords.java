@@ -3,7 +3,6 @@ package org.hito.organisation.register;
 import static org.hito.audit.Comparison.UNTOLD;
 import static org.hito.audit.record.ReadRule.READERS;
 
-import org.hito.audit.record.PublishedEvents;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.ErasedWords;
+import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
@@ -47,7 +47,7 @@ class OrganisationRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("organisation", "organisation")
-                .liveTable(OrganisationLiveTable.of(organisations))
+                        .liveTable(OrganisationLiveTable.of(organisations))
                         .searchable(Searchable.of(
                                         "organisation",
                                         "(SELECT * FROM organisation WHERE merged_into IS NULL) it",
@@ -62,7 +62,7 @@ class OrganisationRecords implements RecordDeclaration {
                                 "actor.organisation-changed",
                                 "actor.organisation-registered",
                                 "actor.register-exported")
-                .with(organisationEvents())
+                        .with(organisationEvents())
                         .keepsOrganisation("merged_into", "organisation_identity.organisation")
                         .page("/actors/{id}")
                         .linkedBy("organisation", 170, organisations::get)

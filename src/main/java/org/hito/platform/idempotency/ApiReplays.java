@@ -62,8 +62,9 @@ class ApiReplays implements ResponseBodyAdvice<Object> {
         if (keyed != null && !keyed.page && response instanceof ServletServerHttpResponse servlet) {
             int status = servlet.getServletResponse().getStatus();
             if (status < HttpStatus.BAD_REQUEST.value()) {
-                JsonNode stored =
-                        body == null ? null : IdempotencyKeys.EXACT_JSON.readTree(withoutSecrets.writeValueAsBytes(body));
+                JsonNode stored = body == null
+                        ? null
+                        : IdempotencyKeys.EXACT_JSON.readTree(withoutSecrets.writeValueAsBytes(body));
                 String location = response.getHeaders().getFirst(HttpHeaders.LOCATION);
                 requests.succeeded(keyed, new StoredResponse(status, location, stored, true));
             }

@@ -53,7 +53,8 @@ public final class Idempotency {
 
     /** Announces a 200 response that is known in advance. It commits with the effect, which saves a statement. */
     public static void willRespond(Object body) {
-        announce(() -> new StoredResponse(HttpStatus.OK.value(), null, JsonMapper.shared().valueToTree(body), true));
+        announce(() -> new StoredResponse(
+                HttpStatus.OK.value(), null, JsonMapper.shared().valueToTree(body), true));
     }
 
     /**

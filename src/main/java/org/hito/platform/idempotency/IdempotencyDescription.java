@@ -27,8 +27,9 @@ class IdempotencyDescription implements GlobalOpenApiCustomizer {
         operation.addParametersItem(new HeaderParameter()
                 .name(Idempotency.HEADER)
                 .required(false)
-                .description("A unique value of up to %d characters. For %d days, a retry with it gets the first response, without secrets"
-                        .formatted(Idempotency.MAX_KEY_LENGTH, IdempotencyKeys.API_LIFETIME.toDays()))
+                .description(
+                        "A unique value of up to %d characters. For %d days, a retry with it gets the first response, without secrets"
+                                .formatted(Idempotency.MAX_KEY_LENGTH, IdempotencyKeys.API_LIFETIME.toDays()))
                 .schema(new StringSchema()));
         operation.getResponses().forEach((status, response) -> {
             if (status.startsWith("2")) {
@@ -36,7 +37,8 @@ class IdempotencyDescription implements GlobalOpenApiCustomizer {
                         Idempotency.REPLAYED,
                         new Header().description("Present on a replay").schema(new BooleanSchema()));
             } else if (status.equals("409") && response.getDescription() != null) {
-                response.description(response.getDescription() + ", or the Idempotency-Key was used for another request");
+                response.description(
+                        response.getDescription() + ", or the Idempotency-Key was used for another request");
             }
         });
     }

@@ -159,9 +159,7 @@ class IdempotencyInterceptor implements HandlerInterceptor, HandlerExceptionReso
     public @Nullable ModelAndView resolveException(
             HttpServletRequest request, HttpServletResponse response, @Nullable Object handler, Exception failure) {
         return earlierResponse(failure)
-                .map(it -> isPage(request)
-                        ? PageReplays.replay(it, request)
-                        : ApiReplays.replay(it, request, response))
+                .map(it -> isPage(request) ? PageReplays.replay(it, request) : ApiReplays.replay(it, request, response))
                 .orElse(null);
     }
 
@@ -173,13 +171,15 @@ class IdempotencyInterceptor implements HandlerInterceptor, HandlerExceptionReso
         if (keyed == null) {
             return Optional.empty();
         }
-        if (failure instanceof DataAccessResourceFailureException || failure instanceof CannotCreateTransactionException
+        if (failure instanceof DataAccessResourceFailureException
+                || failure instanceof CannotCreateTransactionException
                 || failure instanceof TransactionSystemException) {
             // Asking an unreachable database again would only delay the error.
             keyed.finished = true;
             return Optional.empty();
         }
         return requests.failed(
-                keyed, failure instanceof ProblemException problem && problem.status().is4xxClientError());
+                keyed,
+                failure instanceof ProblemException problem && problem.status().is4xxClientError());
     }
 }

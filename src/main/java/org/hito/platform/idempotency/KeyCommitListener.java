@@ -31,7 +31,10 @@ class KeyCommitListener implements TransactionExecutionListener {
     @Override
     public void beforeCommit(TransactionExecution transaction) {
         KeyedRequest request = KeyedRequest.current();
-        if (request == null || request.applied || !transaction.equals(request.transaction) || transaction.isReadOnly()) {
+        if (request == null
+                || request.applied
+                || !transaction.equals(request.transaction)
+                || transaction.isReadOnly()) {
             return;
         }
         if (request.preparing) {

@@ -38,9 +38,7 @@ final class PageReplays {
     static Optional<StoredResponse> capture(
             KeyedRequest keyed, HttpServletRequest request, @Nullable ModelAndView view) {
         FlashMap flash = RequestContextUtils.getOutputFlashMap(request);
-        if (view == null
-                || (view.getStatus() != null && view.getStatus().isError())
-                || "bad".equals(flash.get(TONE))) {
+        if (view == null || (view.getStatus() != null && view.getStatus().isError()) || "bad".equals(flash.get(TONE))) {
             return Optional.empty();
         }
         String name = view.getViewName();

@@ -70,7 +70,9 @@ class ExactSchemas implements GlobalOpenApiCustomizer {
         BeanDescription bean = mapper.getSerializationConfig().introspect(mapper.constructType(source));
         for (BeanPropertyDefinition property : bean.findProperties()) {
             String name = property.getName();
-            Schema<?> field = schema.getProperties() == null ? null : schema.getProperties().get(name);
+            Schema<?> field = schema.getProperties() == null
+                    ? null
+                    : schema.getProperties().get(name);
             if (field == null || !property.hasGetter()) {
                 continue;
             }
@@ -81,7 +83,8 @@ class ExactSchemas implements GlobalOpenApiCustomizer {
             boolean nullable = isNullable(getter.getAnnotatedReturnType());
             boolean alwaysWritten = inclusion == Include.ALWAYS || (inclusion == Include.NON_NULL && !nullable);
             boolean required = !request && alwaysWritten && !getter.isAnnotationPresent(Secret.class);
-            boolean declaredRequired = schema.getRequired() != null && schema.getRequired().contains(name);
+            boolean declaredRequired =
+                    schema.getRequired() != null && schema.getRequired().contains(name);
             if (required && !declaredRequired) {
                 schema.addRequiredItem(name);
             }

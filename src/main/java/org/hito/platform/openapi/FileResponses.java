@@ -19,7 +19,8 @@ class FileResponses implements GlobalOpenApiCustomizer {
     @Override
     public void customise(OpenAPI document) {
         document.getPaths().forEach((path, item) -> {
-            ApiResponse response = item.getGet() == null ? null : item.getGet().getResponses().get("200");
+            ApiResponse response =
+                    item.getGet() == null ? null : item.getGet().getResponses().get("200");
             if (response != null) {
                 describe(path, response);
             }

@@ -38,7 +38,8 @@ class SchemaClasses implements ModelConverter {
         if (schema != null && source.isRecord()) {
             String name = schema.get$ref() == null ? schema.getName() : referencedName(schema);
             if (name != null) {
-                BY_NAME.computeIfAbsent(name, it -> ConcurrentHashMap.newKeySet()).add(source);
+                BY_NAME.computeIfAbsent(name, it -> ConcurrentHashMap.newKeySet())
+                        .add(source);
             }
         }
         return schema;

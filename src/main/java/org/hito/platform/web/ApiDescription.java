@@ -36,7 +36,8 @@ class ApiDescription {
 
     private static final String BEARER = "bearer";
 
-    private static final String INTRODUCTION = """
+    private static final String INTRODUCTION =
+            """
             Hito manages cluster initiatives from registration to operation.
 
             - **Authentication:** create a token with `POST /api/tokens` and send it as a bearer token.
@@ -76,7 +77,8 @@ class ApiDescription {
                                 new SecurityScheme()
                                         .type(SecurityScheme.Type.HTTP)
                                         .scheme("basic")
-                                        .description("User name and password for POST /api/tokens; any user name and a READ token for /api/tables"))
+                                        .description(
+                                                "User name and password for POST /api/tokens; any user name and a READ token for /api/tables"))
                         .addSchemas(ApiConventions.PROBLEM, problem())
                         .addSchemas("AskedProjects", releasedProjectFilter()))
                 .addSecurityItem(new SecurityRequirement().addList(BEARER));
@@ -84,7 +86,8 @@ class ApiDescription {
 
     /** No operation uses it, but released schema names are permanent. */
     private static Schema<?> releasedProjectFilter() {
-        Schema<?> filter = new ObjectSchema().deprecated(true).description("Use the query parameters of GET /api/projects");
+        Schema<?> filter =
+                new ObjectSchema().deprecated(true).description("Use the query parameters of GET /api/projects");
         List.of("initiative", "stage", "status", "kind").forEach(it -> filter.addProperty(it, new StringSchema()));
         return filter;
     }

@@ -40,7 +40,8 @@ import tools.jackson.databind.node.ObjectNode;
         operation = "workingGroup_change",
         notice = "project.group.changed")
 @CommandForm(title = "project.group.change", lead = "project.group.change.lead")
-public class ChangeWorkingGroup implements FormCommand<WorkingGroup, WorkingGroup>, Versioned<WorkingGroup>, Edit<WorkingGroup> {
+public class ChangeWorkingGroup
+        implements FormCommand<WorkingGroup, WorkingGroup>, Versioned<WorkingGroup>, Edit<WorkingGroup> {
 
     private final ProjectAccess access;
     private final WorkingGroups groups;
@@ -85,7 +86,8 @@ public class ChangeWorkingGroup implements FormCommand<WorkingGroup, WorkingGrou
 
     @Override
     public ChangeLog changes(WorkingGroup group) {
-        return ChangeLog.ofInitiative(group.initiative(), "project.group-changed").about(group.id());
+        return ChangeLog.ofInitiative(group.initiative(), "project.group-changed")
+                .about(group.id());
     }
 
     @Override

@@ -26,7 +26,10 @@ final class ProjectLiveTables {
                 .decimal("released", "it.released")
                 .decimal("spent", "it.spent")
                 .text("currency", BUDGET_CURRENCY)
-                .reference("workingGroup", "it.working_group", "(SELECT theme FROM project_group WHERE id = it.working_group)")
+                .reference(
+                        "workingGroup",
+                        "it.working_group",
+                        "(SELECT theme FROM project_group WHERE id = it.working_group)")
                 .person("proposedBy", "it.proposer")
                 .time("proposedAt", "it.proposed_at")
                 .date("heldUntil", "it.held_until")
@@ -34,7 +37,10 @@ final class ProjectLiveTables {
     }
 
     static LiveTable contributions(ProjectAccess access) {
-        return LiveTable.of("contributions", "contribution_now it LEFT JOIN project pr ON pr.id = it.project", "/contributions/{it.id}")
+        return LiveTable.of(
+                        "contributions",
+                        "contribution_now it LEFT JOIN project pr ON pr.id = it.project",
+                        "/contributions/{it.id}")
                 .where("it.withdrawn_at IS NULL")
                 .visibleIf(scope -> seesContribution(scope, access, "it"))
                 .initiative("it.initiative")
@@ -58,7 +64,8 @@ final class ProjectLiveTables {
     }
 
     static LiveTable receipts(ProjectAccess access) {
-        return LiveTable.of("receipts",
+        return LiveTable.of(
+                        "receipts",
                         """
                         contribution_movement_view it JOIN contribution_view c ON c.id = it.contribution
                           LEFT JOIN project pr ON pr.id = c.project
@@ -82,7 +89,8 @@ final class ProjectLiveTables {
      * conditions of its own, so that PostgreSQL reads both parts by their primary keys.
      */
     static LiveTable expenses(ProjectAccess access) {
-        return LiveTable.of("expenses",
+        return LiveTable.of(
+                        "expenses",
                         """
                         (SELECT id, project, contribution, spent_on AS day, concept, payee, purpose, CAST(amount AS numeric), true AS counts
                            FROM project_spending
@@ -93,7 +101,8 @@ final class ProjectLiveTables {
                         LEFT JOIN project pr ON pr.id = coalesce(it.project, c.project)
                         """,
                         "{coalesce('/projects/' || it.project, '/contributions/' || c.id)}")
-                .where("it.counts AND (it.project IS NOT NULL OR (SELECT 1 FROM project_spending s WHERE s.id = it.id) IS NULL)")
+                .where(
+                        "it.counts AND (it.project IS NOT NULL OR (SELECT 1 FROM project_spending s WHERE s.id = it.id) IS NULL)")
                 .visibleIf(scope -> "CASE WHEN it.project IS NULL THEN %s ELSE %s END"
                         .formatted(seesContribution(scope, access, "c"), access.searchCondition(scope, "it.project")))
                 .initiative("coalesce(pr.initiative, c.initiative)")

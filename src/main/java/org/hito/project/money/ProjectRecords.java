@@ -11,7 +11,6 @@ import static org.hito.audit.record.ReadRule.READERS;
 import static org.hito.audit.record.RetentionClass.DECISIONS;
 import static org.hito.audit.record.RetentionClass.MONEY;
 
-import org.hito.audit.record.PublishedEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +22,7 @@ import org.hito.audit.Comparison.Rows;
 import org.hito.audit.ErasedWords;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
@@ -123,11 +123,11 @@ class ProjectRecords implements RecordDeclaration {
                 RecordType.of("gate", "project_decision")
                         .readableBy(READERS)
                         .events("project.gate-decided", "project.gate-passed-on")
-                .with(gateEvents())
+                        .with(gateEvents())
                         .processes(READERS, "project-gate")
                         .retainedAs(DECISIONS),
                 RecordType.of("spending", "project_spending")
-                .liveTable(ProjectLiveTables.expenses(access))
+                        .liveTable(ProjectLiveTables.expenses(access))
                         .searchable(Searchable.of(
                                         "expense",
                                         "project_spending it JOIN project p ON p.id = it.project",
@@ -145,7 +145,7 @@ class ProjectRecords implements RecordDeclaration {
                                 "project.money-spent",
                                 "project.money-stopped",
                                 "project.spending-refused")
-                .with(expenseEvents())
+                        .with(expenseEvents())
                         .retainedAs(MONEY)
                         .files(
                                 PageFiles.places(
@@ -154,9 +154,9 @@ class ProjectRecords implements RecordDeclaration {
                                 FROM project p JOIN project_spending s ON s.project = p.id WHERE p.initiative = :id
                                 """)),
                 RecordType.of("project", "project")
-                .liveTable(ProjectLiveTables.projects(access))
-                .liveTable(ProjectLiveTables.contributions(access))
-                .liveTable(ProjectLiveTables.receipts(access))
+                        .liveTable(ProjectLiveTables.projects(access))
+                        .liveTable(ProjectLiveTables.contributions(access))
+                        .liveTable(ProjectLiveTables.receipts(access))
                         .readableBy(READERS)
                         .searchable(Searchable.of("project", "project it", "it.name", "/projects/{it.id}")
                                 .matching("it.name || ' ' || it.reference")
@@ -188,7 +188,7 @@ class ProjectRecords implements RecordDeclaration {
                                 "project.stop-less",
                                 "project.stop-over",
                                 "project.taken-up")
-                .with(projectEvents())
+                        .with(projectEvents())
                         .processes(READERS, "project-gating", "project-stage")
                         .ownedBy("initiative")
                         .page("/projects/{id}")

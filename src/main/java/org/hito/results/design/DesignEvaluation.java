@@ -40,7 +40,8 @@ import tools.jackson.databind.node.ObjectNode;
         notice = "results.design.saved",
         back = "/initiatives/{id}/results/design")
 @CommandForm(title = "results.design.title", button = "results.design.do")
-public class DesignEvaluation implements FormCommand<Initiative, EvaluationDesign>, Versioned<Initiative>, Edit<Initiative> {
+public class DesignEvaluation
+        implements FormCommand<Initiative, EvaluationDesign>, Versioned<Initiative>, Edit<Initiative> {
 
     private final EvaluationDesigns designs;
     private final Indicators indicators;
@@ -80,12 +81,15 @@ public class DesignEvaluation implements FormCommand<Initiative, EvaluationDesig
 
     @Override
     public @Nullable Object state(Initiative initiative) {
-        return designs.last(initiative.id()).map(it -> List.of(it.initiative(), it.version())).orElse(null);
+        return designs.last(initiative.id())
+                .map(it -> List.of(it.initiative(), it.version()))
+                .orElse(null);
     }
 
     @Override
     public ChangeLog changes(Initiative initiative) {
-        return ChangeLog.ofInitiative(initiative.id(), "results.evaluation-designed", "results.evaluation-design-changed");
+        return ChangeLog.ofInitiative(
+                initiative.id(), "results.evaluation-designed", "results.evaluation-design-changed");
     }
 
     @Override

@@ -1,12 +1,12 @@
 package org.hito.results.importing;
 
-import java.util.Set;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -54,7 +54,10 @@ class MeasurementCheck {
         MeasurementTable table = schema.read(mapping.sheet());
         FirmLookup firms = new FirmLookup(table.values(), register);
         Map<UUID, List<Measurement>> stored = measurements.ofInitiative(initiative);
-        Set<UUID> current = stored.values().stream().flatMap(List::stream).map(Measurement::id).collect(Collectors.toSet());
+        Set<UUID> current = stored.values().stream()
+                .flatMap(List::stream)
+                .map(Measurement::id)
+                .collect(Collectors.toSet());
         // The takeout also lists the measurements that were replaced. They must not come back.
         Stream<Measurement> known = mapping.sheet().sheet().header().contains("recorded_at")
                 ? measurements.history(initiative).stream()
@@ -81,7 +84,11 @@ class MeasurementCheck {
     }
 
     private CheckedValue check(
-            SheetValue read, @Nullable Organisation firm, IndicatorNames names, Map<Slot, List<Measurement>> stored, Set<UUID> current) {
+            SheetValue read,
+            @Nullable Organisation firm,
+            IndicatorNames names,
+            Map<Slot, List<Measurement>> stored,
+            Set<UUID> current) {
         List<FieldError> errors = cellErrors(read, firm, names);
         if (!errors.isEmpty()) {
             return new CheckedValue(read, firm, null, null, CheckedValue.Outcome.INVALID, false, false, errors);
@@ -103,7 +110,14 @@ class MeasurementCheck {
                 .toList();
         if (!equal.isEmpty()) {
             return new CheckedValue(
-                    read, firm, form, running(indicator, equal), CheckedValue.Outcome.UNCHANGED, false, equal.stream().noneMatch(it -> current.contains(it.id())), List.of());
+                    read,
+                    firm,
+                    form,
+                    running(indicator, equal),
+                    CheckedValue.Outcome.UNCHANGED,
+                    false,
+                    equal.stream().noneMatch(it -> current.contains(it.id())),
+                    List.of());
         }
         List<FieldError> dayErrors = dayErrors(indicator, form, firm != null);
         CheckedValue.Outcome outcome = dayErrors.isEmpty() ? CheckedValue.Outcome.READY : CheckedValue.Outcome.INVALID;

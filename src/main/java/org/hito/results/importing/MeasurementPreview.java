@@ -36,7 +36,10 @@ public record MeasurementPreview(Mapping mapping, List<CheckedValue> values, Lis
     }
 
     public List<SheetValue> notSuperseded() {
-        return values.stream().filter(it -> !it.superseded()).map(CheckedValue::read).toList();
+        return values.stream()
+                .filter(it -> !it.superseded())
+                .map(CheckedValue::read)
+                .toList();
     }
 
     public List<SheetValue> invalid() {

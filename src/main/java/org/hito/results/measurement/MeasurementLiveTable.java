@@ -8,7 +8,10 @@ final class MeasurementLiveTable {
     private MeasurementLiveTable() {}
 
     static LiveTable of() {
-        return LiveTable.of("measurements", "results_measurement it JOIN results_indicator i ON i.id = it.indicator", "/indicators/{i.id}")
+        return LiveTable.of(
+                        "measurements",
+                        "results_measurement it JOIN results_indicator i ON i.id = it.indicator",
+                        "/indicators/{i.id}")
                 .where(
                         """
                         (SELECT m.id = it.id FROM results_measurement m

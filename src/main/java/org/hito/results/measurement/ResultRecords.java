@@ -5,7 +5,6 @@ import static org.hito.audit.Comparison.STATUS;
 import static org.hito.audit.Comparison.UNTOLD;
 import static org.hito.audit.record.ReadRule.READERS;
 
-import org.hito.audit.record.PublishedEvents;
 import java.util.List;
 import java.util.Set;
 import org.hito.audit.Comparison;
@@ -16,6 +15,7 @@ import org.hito.audit.ErasedWords;
 import org.hito.audit.record.EntryLinks;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;

@@ -27,12 +27,14 @@ class IndicatorLiveTable implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(RecordType.withoutTable("indicator-reading").readableBy(READERS).liveTable(table()));
+        return List.of(
+                RecordType.withoutTable("indicator-reading").readableBy(READERS).liveTable(table()));
     }
 
     private LiveTable table() {
         Lookup<ReadIndicator> read = Lookup.byUuid(indicators::latestById);
-        return LiveTable.of("indicators",
+        return LiveTable.of(
+                        "indicators",
                         """
                         results_indicator it
                         CROSS JOIN LATERAL (SELECT * FROM results_series WHERE indicator = it.id ORDER BY number DESC LIMIT 1) s
@@ -51,10 +53,22 @@ class IndicatorLiveTable implements RecordDeclaration {
                 .integer("series", "s.number")
                 .decimal("baseline", "s.baseline")
                 .date("baselineDate", "s.baseline_on")
-                .computed("target", Type.DECIMAL, read, it -> target(it).map(Target::value).orElse(null))
-                .computed("targetDate", Type.DATE, read, it -> target(it).map(Target::by).orElse(null))
-                .computed("lastValue", Type.DECIMAL, read, it -> it.last() == null ? null : it.last().value())
-                .computed("lastDate", Type.DATE, read, it -> it.last() == null ? null : it.last().on())
+                .computed("target", Type.DECIMAL, read, it -> target(it)
+                        .map(Target::value)
+                        .orElse(null))
+                .computed("targetDate", Type.DATE, read, it -> target(it)
+                        .map(Target::by)
+                        .orElse(null))
+                .computed(
+                        "lastValue",
+                        Type.DECIMAL,
+                        read,
+                        it -> it.last() == null ? null : it.last().value())
+                .computed(
+                        "lastDate",
+                        Type.DATE,
+                        read,
+                        it -> it.last() == null ? null : it.last().on())
                 .computed("expected", Type.DECIMAL, read, ReadIndicator::expected)
                 .computed("reading", Type.TEXT, read, ReadIndicator::reading)
                 .labelled("status")

@@ -72,15 +72,18 @@ public class ReadIndicators {
      * checks who may read them.
      */
     public Map<UUID, List<ReadIndicator>> latest(Collection<UUID> initiatives) {
-        return ReadOnce.read(new Latest(Set.copyOf(initiatives)), () -> readLatest(indicators.ofAll(initiatives), Map.of())
-                .collect(groupingBy(it -> it.indicator().initiative())));
+        return ReadOnce.read(
+                new Latest(Set.copyOf(initiatives)), () -> readLatest(indicators.ofAll(initiatives), Map.of())
+                        .collect(groupingBy(it -> it.indicator().initiative())));
     }
 
     /** The readings of these indicators, each with only its latest measurement. The caller checks who may read them. */
     Map<UUID, ReadIndicator> latestById(Collection<UUID> ids) {
         List<Indicator> all = indicators.withIds(ids);
-        Map<UUID, LocalDate> ended = lastDays.ofClosed(all.stream().map(Indicator::initiative).collect(Collectors.toSet()));
-        return readLatest(all, ended).collect(Collectors.toMap(it -> it.indicator().id(), it -> it));
+        Map<UUID, LocalDate> ended =
+                lastDays.ofClosed(all.stream().map(Indicator::initiative).collect(Collectors.toSet()));
+        return readLatest(all, ended)
+                .collect(Collectors.toMap(it -> it.indicator().id(), it -> it));
     }
 
     private record Latest(Set<UUID> initiatives) {}
@@ -93,7 +96,8 @@ public class ReadIndicators {
                 measurements.latest(all.stream().map(Indicator::id).toList());
         Decisions.Table table = decisions.latest(DECISION);
         return all.stream()
-                .map(it -> read(it, Stream.ofNullable(latest.get(it.id())).toList(), table, ended.get(it.initiative())));
+                .map(it ->
+                        read(it, Stream.ofNullable(latest.get(it.id())).toList(), table, ended.get(it.initiative())));
     }
 
     public ReadIndicator read(Indicator indicator) {

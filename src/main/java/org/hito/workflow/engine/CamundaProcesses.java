@@ -44,7 +44,8 @@ class CamundaProcesses implements Processes {
             ProcessTree tree,
             ModelIncidents incidents,
             CurrentActor actor,
-            JdbcClient jdbc, ExternalTaskService externalTasks) {
+            JdbcClient jdbc,
+            ExternalTaskService externalTasks) {
         this.runtime = runtime;
         this.tasks = tasks;
         this.tree = tree;
@@ -115,7 +116,8 @@ class CamundaProcesses implements Processes {
     }
 
     @Override
-    public void finishExternalTask(String task, String workerId, @Nullable String errorCode, Map<String, @Nullable Object> results) {
+    public void finishExternalTask(
+            String task, String workerId, @Nullable String errorCode, Map<String, @Nullable Object> results) {
         advance(Origin.externalTask(task), () -> {
             if (errorCode == null) {
                 externalTasks.complete(task, workerId, results);

@@ -29,7 +29,8 @@ public interface Processes {
     void completeTask(String task, Map<String, Object> facts);
 
     /** Completes an external task, or leaves it through the boundary event that catches the error code. */
-    void finishExternalTask(String task, String workerId, @Nullable String errorCode, Map<String, @Nullable Object> results);
+    void finishExternalTask(
+            String task, String workerId, @Nullable String errorCode, Map<String, @Nullable Object> results);
 
     /** Suspends all instances below the root of that key, never the root itself. */
     void suspendBelow(String rootProcess, String businessKey);

@@ -20,11 +20,14 @@ class ExternalTaskRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(RecordType.withoutTable("external-task").events(ReadRule.TEAM, FETCHED, COMPLETED, REJECTED, FAILED));
+        return List.of(
+                RecordType.withoutTable("external-task").events(ReadRule.TEAM, FETCHED, COMPLETED, REJECTED, FAILED));
     }
 
     static TrailEntry entry(String event, ExternalTaskRow task, ExternalStep step) {
-        return TrailEntry.of(task.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(task.initiative()), event)
+        return TrailEntry.of(
+                        task.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(task.initiative()),
+                        event)
                 .with("externalTask", task.id())
                 .with("process", task.process())
                 .with("element", task.element())

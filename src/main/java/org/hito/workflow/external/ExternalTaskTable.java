@@ -34,8 +34,8 @@ class ExternalTaskTable {
     private static final String ACTIVE =
             TASKS + "WHERE x.suspension_state_ = 1 AND (n.id IS NULL OR n.status NOT IN ('ON_HOLD', 'CLOSED'))";
 
-    private static final String AVAILABLE = ACTIVE
-            + " AND x.retries_ IS DISTINCT FROM 0 AND (x.lock_exp_time_ IS NULL OR x.lock_exp_time_ <= ?)";
+    private static final String AVAILABLE =
+            ACTIVE + " AND x.retries_ IS DISTINCT FROM 0 AND (x.lock_exp_time_ IS NULL OR x.lock_exp_time_ <= ?)";
 
     private final JdbcClient jdbc;
     private final Clock clock;
@@ -59,7 +59,8 @@ class ExternalTaskTable {
 
     /** Empty if another worker was faster. */
     Optional<ExternalTaskRow> lockIfAvailable(String id) {
-        return read(AVAILABLE + " AND t.id = ? FOR UPDATE OF x SKIP LOCKED", now(), id).optional();
+        return read(AVAILABLE + " AND t.id = ? FOR UPDATE OF x SKIP LOCKED", now(), id)
+                .optional();
     }
 
     Optional<ExternalTaskRow> find(String id) {
@@ -90,7 +91,8 @@ class ExternalTaskTable {
 
     /** Also covers tasks that a timer or a withdrawal has cancelled. */
     void deleteFinishedAttempts() {
-        jdbc.sql("DELETE FROM engine_external_attempt a WHERE NOT EXISTS (SELECT 1 FROM act_ru_ext_task WHERE id_ = a.task)")
+        jdbc.sql(
+                        "DELETE FROM engine_external_attempt a WHERE NOT EXISTS (SELECT 1 FROM act_ru_ext_task WHERE id_ = a.task)")
                 .update();
     }
 

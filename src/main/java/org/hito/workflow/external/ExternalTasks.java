@@ -26,7 +26,13 @@ public class ExternalTasks {
 
     /** A task that has failed without retries, or has timed out. */
     public record Stuck(
-            String id, String process, String step, Instant since, String reason, @Nullable UUID initiative, @Nullable String initiativeName) {}
+            String id,
+            String process,
+            String step,
+            Instant since,
+            String reason,
+            @Nullable UUID initiative,
+            @Nullable String initiativeName) {}
 
     private final ExternalTaskTable table;
     private final ExternalTaskService engine;
@@ -35,7 +41,13 @@ public class ExternalTasks {
     private final MessageSource texts;
     private final Clock clock;
 
-    ExternalTasks(ExternalTaskTable table, ExternalTaskService engine, ExternalTaskSettings settings, Models models, MessageSource texts, Clock clock) {
+    ExternalTasks(
+            ExternalTaskTable table,
+            ExternalTaskService engine,
+            ExternalTaskSettings settings,
+            Models models,
+            MessageSource texts,
+            Clock clock) {
         this.table = table;
         this.engine = engine;
         this.settings = settings;
@@ -47,13 +59,18 @@ public class ExternalTasks {
     public List<Waiting> waiting(Locale locale) {
         return table.active().stream()
                 .filter(it -> !isStuck(it))
-                .collect(Collectors.groupingBy(it -> List.of(it.definition(), it.element()), LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        it -> List.of(it.definition(), it.element()), LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .map(tasks -> {
                     ExternalTaskRow first = tasks.get(0);
                     return new Waiting(
-                            models.name(first.process(), locale), step(first, locale), first.topic(), tasks.size(), first.since());
+                            models.name(first.process(), locale),
+                            step(first, locale),
+                            first.topic(),
+                            tasks.size(),
+                            first.since());
                 })
                 .toList();
     }
@@ -103,6 +120,7 @@ public class ExternalTasks {
     private String reason(ExternalTaskRow task, Locale locale) {
         String cause = task.hasFailed() ? "failed" : task.fetched() ? "abandoned" : "unclaimed";
         Object[] arguments = {task.topic(), Objects.toString(task.errorMessage(), "")};
-        return texts.getMessage("external-task.incident." + cause, arguments, locale).strip();
+        return texts.getMessage("external-task.incident." + cause, arguments, locale)
+                .strip();
     }
 }

@@ -32,7 +32,16 @@ class TaskFetcher {
     private final Clock clock;
     private final CurrentWorker worker;
 
-    TaskFetcher(ExternalTaskTable table, ExternalTaskService engine, ProcessAnswers answers, WorkerInputs inputs, Trail trail, TransactionTemplate transaction, CommunityCalendar calendar, Clock clock, CurrentWorker worker) {
+    TaskFetcher(
+            ExternalTaskTable table,
+            ExternalTaskService engine,
+            ProcessAnswers answers,
+            WorkerInputs inputs,
+            Trail trail,
+            TransactionTemplate transaction,
+            CommunityCalendar calendar,
+            Clock clock,
+            CurrentWorker worker) {
         this.table = table;
         this.engine = engine;
         this.answers = answers;
@@ -67,7 +76,8 @@ class TaskFetcher {
     private Optional<LockedExternalTask> lock(ExternalTaskRow task, TopicSubscription topic, String workerId) {
         ExternalStep step = answers.variables(task.definition()).externalStep(task.element());
         Map<String, TypedVariable> variables = new TreeMap<>();
-        inputs.of(task.execution(), step).forEach((name, value) -> variables.put(name, TypedVariable.of(value, calendar.zone())));
+        inputs.of(task.execution(), step)
+                .forEach((name, value) -> variables.put(name, TypedVariable.of(value, calendar.zone())));
         if (!topic.matches(variables)) {
             return Optional.empty();
         }

@@ -43,7 +43,8 @@ record TopicSubscription(
     boolean matches(Map<String, TypedVariable> inputs) {
         return processVariables == null
                 || processVariables.isEmpty()
-                || processVariables.entrySet().stream().anyMatch(it -> hasValue(inputs.get(it.getKey()), it.getValue()));
+                || processVariables.entrySet().stream()
+                        .anyMatch(it -> hasValue(inputs.get(it.getKey()), it.getValue()));
     }
 
     private static boolean hasValue(@Nullable TypedVariable input, @Nullable Object value) {

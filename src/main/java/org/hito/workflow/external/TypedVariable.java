@@ -27,7 +27,8 @@ record TypedVariable(@Nullable String type, @Nullable Object value, @Nullable Ma
     }
 
     boolean holdsJavaObject() {
-        return valueInfo != null && "application/x-java-serialized-object".equals(valueInfo.get("serializationDataFormat"));
+        return valueInfo != null
+                && "application/x-java-serialized-object".equals(valueInfo.get("serializationDataFormat"));
     }
 
     /** The value as conditions read it: a Boolean, a Long, a Double, a String or null. A date becomes its day in the zone. */
@@ -38,14 +39,19 @@ record TypedVariable(@Nullable String type, @Nullable Object value, @Nullable Ma
         }
         String text = value.toString();
         try {
-            Object read = switch (Objects.toString(type, value.getClass().getSimpleName()).toLowerCase(Locale.ROOT)) {
-                case "boolean" -> text.matches("true|false") ? Boolean.valueOf(text) : null;
-                case "short", "integer", "long" -> Long.valueOf(text);
-                case "double", "bigdecimal" -> OwnVariables.number(BigDecimal.valueOf(Double.parseDouble(text)));
-                case "date" -> LocalDate.ofInstant(DATE_FORMAT.parse(text, Instant::from), zone).toString();
-                case "string" -> value instanceof Map || value instanceof List ? null : text;
-                default -> null;
-            };
+            Object read =
+                    switch (Objects.toString(type, value.getClass().getSimpleName())
+                            .toLowerCase(Locale.ROOT)) {
+                        case "boolean" -> text.matches("true|false") ? Boolean.valueOf(text) : null;
+                        case "short", "integer", "long" -> Long.valueOf(text);
+                        case "double", "bigdecimal" ->
+                            OwnVariables.number(BigDecimal.valueOf(Double.parseDouble(text)));
+                        case "date" ->
+                            LocalDate.ofInstant(DATE_FORMAT.parse(text, Instant::from), zone)
+                                    .toString();
+                        case "string" -> value instanceof Map || value instanceof List ? null : text;
+                        default -> null;
+                    };
             if (read == null || text.length() > WorkerLimits.MAX_TEXT || text.contains("\0")) {
                 throw invalid(name);
             }

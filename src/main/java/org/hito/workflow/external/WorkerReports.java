@@ -26,10 +26,15 @@ import org.springframework.transaction.annotation.Transactional;
 class WorkerReports {
 
     record CompleteExternalTask(
-            String workerId, @Nullable Map<String, TypedVariable> variables, @Nullable Map<String, TypedVariable> localVariables) {}
+            String workerId,
+            @Nullable Map<String, TypedVariable> variables,
+            @Nullable Map<String, TypedVariable> localVariables) {}
 
     record ExternalTaskBpmnError(
-            String workerId, String errorCode, @Nullable String errorMessage, @Nullable Map<String, TypedVariable> variables) {}
+            String workerId,
+            String errorCode,
+            @Nullable String errorMessage,
+            @Nullable Map<String, TypedVariable> variables) {}
 
     /** Its variables are ignored, because a failed attempt has no result. */
     record ExternalTaskFailure(
@@ -54,7 +59,17 @@ class WorkerReports {
     private final CommunityCalendar calendar;
     private final Clock clock;
 
-    WorkerReports(CurrentWorker worker, ExternalTaskTable table, ExternalTaskService engine, Processes processes, ProcessAnswers answers, Initiatives initiatives, InitiativeLocks locks, Trail trail, CommunityCalendar calendar, Clock clock) {
+    WorkerReports(
+            CurrentWorker worker,
+            ExternalTaskTable table,
+            ExternalTaskService engine,
+            Processes processes,
+            ProcessAnswers answers,
+            Initiatives initiatives,
+            InitiativeLocks locks,
+            Trail trail,
+            CommunityCalendar calendar,
+            Clock clock) {
         this.worker = worker;
         this.table = table;
         this.engine = engine;
@@ -69,7 +84,11 @@ class WorkerReports {
 
     public void complete(String id, CompleteExternalTask report) {
         ExternalTaskRow task = lockedBy(id, report.workerId());
-        finish(task, null, WorkerResults.sent(report.variables(), report.localVariables()), entry(ExternalTaskRecords.COMPLETED, task));
+        finish(
+                task,
+                null,
+                WorkerResults.sent(report.variables(), report.localVariables()),
+                entry(ExternalTaskRecords.COMPLETED, task));
     }
 
     public void bpmnError(String id, ExternalTaskBpmnError report) {
@@ -78,7 +97,13 @@ class WorkerReports {
         Map<String, TypedVariable> sent = WorkerResults.sent(report.variables(), null);
         String message = WorkerLimits.shorten(report.errorMessage());
         if (step(task).catches(code)) {
-            finish(task, code, sent, entry(ExternalTaskRecords.REJECTED, task).with("errorCode", code).with("errorMessage", message));
+            finish(
+                    task,
+                    code,
+                    sent,
+                    entry(ExternalTaskRecords.REJECTED, task)
+                            .with("errorCode", code)
+                            .with("errorMessage", message));
         } else {
             // The engine would end the process, and so skip the rest of the phase.
             fail(task, message == null ? code : code + ": " + message, null, 0, 0);
@@ -89,7 +114,12 @@ class WorkerReports {
         ExternalTaskRow task = lockedBy(id, report.workerId());
         int retries = Math.max(0, Objects.requireNonNullElse(report.retries(), 0));
         long delay = WorkerLimits.millis("retryTimeout", Objects.requireNonNullElse(report.retryTimeout(), 0L), 0);
-        fail(task, WorkerLimits.shorten(report.errorMessage()), WorkerLimits.shorten(report.errorDetails()), retries, retries == 0 ? 0 : delay);
+        fail(
+                task,
+                WorkerLimits.shorten(report.errorMessage()),
+                WorkerLimits.shorten(report.errorDetails()),
+                retries,
+                retries == 0 ? 0 : delay);
     }
 
     public void extendLock(String id, ExtendExternalTaskLock request) {
@@ -110,20 +140,24 @@ class WorkerReports {
         }
     }
 
-    private void finish(ExternalTaskRow task, @Nullable String errorCode, Map<String, TypedVariable> sent, TrailEntry entry) {
-        WorkerResults results =
-                WorkerResults.of(sent, answers.variables(task.definition()), task.element(), errorCode == null, calendar.zone());
+    private void finish(
+            ExternalTaskRow task, @Nullable String errorCode, Map<String, TypedVariable> sent, TrailEntry entry) {
+        WorkerResults results = WorkerResults.of(
+                sent, answers.variables(task.definition()), task.element(), errorCode == null, calendar.zone());
         trail.record(entry.with("workerResults", results.lines()).with("ignoredVariables", results.ignored()));
         processes.finishExternalTask(task.id(), Objects.requireNonNull(task.workerId()), errorCode, results.values());
         table.deleteFinishedAttempts();
     }
 
-    private void fail(ExternalTaskRow task, @Nullable String message, @Nullable String details, int retries, long delay) {
+    private void fail(
+            ExternalTaskRow task, @Nullable String message, @Nullable String details, int retries, long delay) {
         engine.handleFailure(task.id(), task.workerId(), message, details, retries, delay);
         // A worker that never counts its retries down starts no new attempt, so the task still times out.
         if (task.retries() == null || retries < task.retries()) {
             table.restartTimeout(task.id(), clock.instant().plusMillis(delay), false);
-            trail.record(entry(ExternalTaskRecords.FAILED, task).with("errorMessage", message).with("retries", retries));
+            trail.record(entry(ExternalTaskRecords.FAILED, task)
+                    .with("errorMessage", message)
+                    .with("retries", retries));
         }
     }
 
@@ -147,7 +181,8 @@ class WorkerReports {
     }
 
     private ExternalTaskRow permitted(Optional<ExternalTaskRow> task) {
-        return task.filter(it -> worker.grant().covers(it.topic())).orElseThrow(() -> new NotFound("problem.worker.task-not-found"));
+        return task.filter(it -> worker.grant().covers(it.topic()))
+                .orElseThrow(() -> new NotFound("problem.worker.task-not-found"));
     }
 
     private ExternalStep step(ExternalTaskRow task) {

@@ -39,7 +39,8 @@ record WorkerResults(Map<String, @Nullable Object> values, List<String> ignored)
     }
 
     /** @param completed whether the results on which the model decides are required */
-    static WorkerResults of(Map<String, TypedVariable> sent, OwnVariables own, String element, boolean completed, ZoneId zone) {
+    static WorkerResults of(
+            Map<String, TypedVariable> sent, OwnVariables own, String element, boolean completed, ZoneId zone) {
         Map<String, @Nullable Object> values = new TreeMap<>();
         List<String> ignored = new ArrayList<>(sent.keySet());
         for (OwnVariables.Variable result : own.setBy(element)) {
@@ -60,7 +61,9 @@ record WorkerResults(Map<String, @Nullable Object> values, List<String> ignored)
 
     /** The results as texts, because the history shows the team no field without a label. */
     List<String> lines() {
-        return values.entrySet().stream().map(it -> it.getKey() + " = " + it.getValue()).toList();
+        return values.entrySet().stream()
+                .map(it -> it.getKey() + " = " + it.getValue())
+                .toList();
     }
 
     private static boolean fits(Kind kind, TypedVariable variable, @Nullable Object value) {

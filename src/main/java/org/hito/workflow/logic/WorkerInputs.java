@@ -28,7 +28,12 @@ public class WorkerInputs {
     private final Initiatives initiatives;
     private final ProjectNames projects;
 
-    WorkerInputs(ProcessEngineConfigurationImpl engine, OwnLogic logic, ProcessAnswers answers, Initiatives initiatives, ProjectNames projects) {
+    WorkerInputs(
+            ProcessEngineConfigurationImpl engine,
+            OwnLogic logic,
+            ProcessAnswers answers,
+            Initiatives initiatives,
+            ProjectNames projects) {
         this.engine = engine;
         this.logic = logic;
         this.answers = answers;
@@ -62,7 +67,9 @@ public class WorkerInputs {
     }
 
     private static String asText(@Nullable Object value) {
-        return value instanceof Double number ? BigDecimal.valueOf(number).toPlainString() : Objects.toString(value, "");
+        return value instanceof Double number
+                ? BigDecimal.valueOf(number).toPlainString()
+                : Objects.toString(value, "");
     }
 
     private Map<String, String> context(ExecutionEntity execution) {

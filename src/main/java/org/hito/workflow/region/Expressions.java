@@ -99,7 +99,10 @@ final class Expressions {
                     if (operator(tokens.get(at - 1)).equals("=")) {
                         return tokens.get(at - 2);
                     }
-                    return at + 2 < tokens.size() && operator(tokens.get(at + 1)).equals("=") ? tokens.get(at + 2) : "true";
+                    return at + 2 < tokens.size()
+                                    && operator(tokens.get(at + 1)).equals("=")
+                            ? tokens.get(at + 2)
+                            : "true";
                 });
     }
 

@@ -32,8 +32,13 @@ public record ExternalStep(
         Map<String, String> properties) {
 
     /** What every external task can pass. */
-    static final Set<String> CONTEXT =
-            Set.of("initiativeId", "initiativeName", "initiativeReference", "projectId", "projectName", "execution.processBusinessKey");
+    static final Set<String> CONTEXT = Set.of(
+            "initiativeId",
+            "initiativeName",
+            "initiativeReference",
+            "projectId",
+            "projectName",
+            "execution.processBusinessKey");
 
     private static final Pattern PLACEHOLDER = Pattern.compile("[$#]\\{\\s*(\\w+|execution\\.processBusinessKey)\\s*}");
 
@@ -57,9 +62,12 @@ public record ExternalStep(
         Set<String> errorCodes = task.getParentElement().getChildElementsByType(BoundaryEvent.class).stream()
                 .filter(it -> task.equals(it.getAttachedTo()))
                 .flatMap(it -> it.getChildElementsByType(ErrorEventDefinition.class).stream())
-                .map(it -> it.getError() == null ? "" : Objects.toString(it.getError().getErrorCode(), ""))
+                .map(it -> it.getError() == null
+                        ? ""
+                        : Objects.toString(it.getError().getErrorCode(), ""))
                 .collect(Collectors.toSet());
-        return new ExternalStep(Objects.toString(task.getName(), task.getId()), inputs, outputs, errorCodes, properties);
+        return new ExternalStep(
+                Objects.toString(task.getName(), task.getId()), inputs, outputs, errorCodes, properties);
     }
 
     /** The name in a text that is exactly one placeholder. */
@@ -95,6 +103,8 @@ public record ExternalStep(
 
     /** Scripts, lists and maps count as empty, which the check rejects. */
     private static String valueOf(ModelElementInstance parameter) {
-        return parameter.getDomElement().getChildElements().isEmpty() ? parameter.getTextContent().strip() : "";
+        return parameter.getDomElement().getChildElements().isEmpty()
+                ? parameter.getTextContent().strip()
+                : "";
     }
 }

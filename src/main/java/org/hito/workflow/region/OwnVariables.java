@@ -254,7 +254,8 @@ public final class OwnVariables {
 
     private Variable workerResult(String name, BpmnModelInstance model) {
         Stream.concat(
-                        ruleTasks().stream().flatMap(it -> Stream.ofNullable(it.inputs().get(name))),
+                        ruleTasks().stream()
+                                .flatMap(it -> Stream.ofNullable(it.inputs().get(name))),
                         model.getModelElementsByType(ConditionExpression.class).stream()
                                 .flatMap(it -> Expressions.comparedWith(name, it.getTextContent()))
                                 .filter(it -> !it.equals("null"))

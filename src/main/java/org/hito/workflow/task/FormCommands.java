@@ -45,7 +45,8 @@ public class FormCommands {
     }
 
     <S, R> ResponseEntity<Object> respond(CommandDefinition<S, R> definition, Target target, SentForm sent) {
-        return commands.response(definition, submit(definition, target, sent, (subject, result) -> definition.announce(result)), target);
+        return commands.response(
+                definition, submit(definition, target, sent, (subject, result) -> definition.announce(result)), target);
     }
 
     /** @param outcome makes the return value from the subject and the result */

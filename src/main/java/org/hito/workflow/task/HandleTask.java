@@ -34,7 +34,8 @@ public class HandleTask {
             FormSubmission submission,
             Trail trail,
             CurrentActor currentActor,
-            Clock clock, EntityTags tags) {
+            Clock clock,
+            EntityTags tags) {
         this.myTasks = myTasks;
         this.table = table;
         this.forms = forms;
@@ -95,11 +96,13 @@ public class HandleTask {
             throw new StateMoved("problem.secret-draft");
         }
         TaskForms.Handed handed = forms.hand(task);
-        tags.replace(Target.NONE.with("id", id), () -> draftState(id, inMyHand(id).draft()), () -> {
-            ObjectNode accepted = submission.acceptDraft(handed.schema(), FormSubmission.required(data), handed.initial());
-            keep(id, accepted);
-            return draftState(id, accepted.toString());
-        });
+        tags.replace(
+                Target.NONE.with("id", id), () -> draftState(id, inMyHand(id).draft()), () -> {
+                    ObjectNode accepted =
+                            submission.acceptDraft(handed.schema(), FormSubmission.required(data), handed.initial());
+                    keep(id, accepted);
+                    return draftState(id, accepted.toString());
+                });
     }
 
     private static List<String> draftState(String id, @Nullable String draft) {

@@ -53,7 +53,8 @@ public final class StaleForm extends RuntimeException {
         return merge;
     }
 
-    private static Merge merge(FormVersion opened, TaskForms.Handed current, ObjectNode typed, @Nullable ChangeLog log) {
+    private static Merge merge(
+            FormVersion opened, TaskForms.Handed current, ObjectNode typed, @Nullable ChangeLog log) {
         ObjectNode data = FormData.overlay(current.schema(), typed, current.initial());
         List<FormField> changed = answerable(current.schema().fields())
                 .filter(it -> opened.conflicts(it.key(), current.data().get(it.key()), data.get(it.key())))
@@ -65,7 +66,8 @@ public final class StaleForm extends RuntimeException {
             if (opened.had(key, data.get(key))) {
                 data.set(key, saved);
             } else if (saved instanceof ArrayNode theirs && data.get(key) instanceof ArrayNode mine) {
-                opened.mergeRows(key, theirs, mine).ifPresentOrElse(it -> data.set(key, it), () -> contested.add(field));
+                opened.mergeRows(key, theirs, mine)
+                        .ifPresentOrElse(it -> data.set(key, it), () -> contested.add(field));
             } else {
                 contested.add(field);
             }

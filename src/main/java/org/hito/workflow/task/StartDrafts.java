@@ -1,7 +1,7 @@
 package org.hito.workflow.task;
 
-import io.swagger.v3.oas.annotations.media.Schema;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.Instant;
@@ -42,7 +42,8 @@ public class StartDrafts {
             JdbcClient jdbc,
             JsonMapper json,
             CurrentActor currentActor,
-            Clock clock, EntityTags tags) {
+            Clock clock,
+            EntityTags tags) {
         this.forms = forms;
         this.submission = submission;
         this.jdbc = jdbc;
@@ -58,7 +59,8 @@ public class StartDrafts {
     }
 
     public Optional<Draft> find(TaskForms.Handed handed) {
-        return jdbc.sql("SELECT data, saved_at, version FROM inbox_start_draft WHERE person = ? AND form = ? AND topic = ?")
+        return jdbc.sql(
+                        "SELECT data, saved_at, version FROM inbox_start_draft WHERE person = ? AND form = ? AND topic = ?")
                 .params(
                         currentActor.person(),
                         handed.schema().id(),
@@ -80,11 +82,15 @@ public class StartDrafts {
     /** What a program sends: types are checked, completeness is not. */
     @Transactional
     public void keepChecked(TaskForms.Handed handed, @Nullable ObjectNode data) {
-        tags.replace(Target.of(currentActor.person()), () -> find(handed).map(Draft::data).orElse(null), () -> {
-            ObjectNode accepted = submission.acceptDraft(handed.schema(), FormSubmission.required(data), handed.initial());
-            keep(handed, accepted);
-            return accepted;
-        });
+        tags.replace(
+                Target.of(currentActor.person()),
+                () -> find(handed).map(Draft::data).orElse(null),
+                () -> {
+                    ObjectNode accepted =
+                            submission.acceptDraft(handed.schema(), FormSubmission.required(data), handed.initial());
+                    keep(handed, accepted);
+                    return accepted;
+                });
     }
 
     /** What somebody has typed, just as it stands: also what is wrong is not lost. */

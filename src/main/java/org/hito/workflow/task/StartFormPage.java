@@ -196,7 +196,8 @@ public class StartFormPage {
 
     /** What is typed is kept by itself. */
     public void keep(Handed handed, MultiValueMap<String, String> params) {
-        Idempotency.prepare(() -> drafts.keep(handed, browser.decode(handed.schema(), TypedForm.plain(params), handed.initial())));
+        Idempotency.prepare(
+                () -> drafts.keep(handed, browser.decode(handed.schema(), TypedForm.plain(params), handed.initial())));
     }
 
     /**

@@ -40,7 +40,8 @@ public class TaskBrowserForm {
     private final FormGrids grids;
     private final LastChanges changes;
 
-    TaskBrowserForm(UploadDocument upload, Documents documents, MessageSource messages, FormGrids grids, LastChanges changes) {
+    TaskBrowserForm(
+            UploadDocument upload, Documents documents, MessageSource messages, FormGrids grids, LastChanges changes) {
         this.upload = upload;
         this.documents = documents;
         this.messages = messages;
@@ -87,12 +88,14 @@ public class TaskBrowserForm {
         for (FormField field : merge.changed()) {
             JsonNode value = merge.current().data().path(field.key());
             if (value.isEmpty() && value.asString("").isEmpty()) {
-                values.add(FormValue.of(field.path(), field.label(), messages.getMessage("conflict.empty", null, locale)));
+                values.add(
+                        FormValue.of(field.path(), field.label(), messages.getMessage("conflict.empty", null, locale)));
             } else {
                 saved.set(field.key(), value);
             }
         }
-        values.addAll(0, FormValues.of(merge.current().schema(), saved, id -> document(initiative, id), messages, locale));
+        values.addAll(
+                0, FormValues.of(merge.current().schema(), saved, id -> document(initiative, id), messages, locale));
         return new EditConflict(
                 Optional.ofNullable(merge.log()).flatMap(changes::of).orElse(null),
                 values,

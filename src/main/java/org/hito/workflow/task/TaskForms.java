@@ -181,7 +181,8 @@ public class TaskForms {
     /** Nothing of what is typed in the form of this task is kept with it. */
     boolean secret(TaskRow row) {
         // Whatever may not be stored as an answer or a draft may not be stored as a fingerprint either.
-        boolean secret = handler(row.form()).filter(it -> it.secret(row.facts())).isPresent();
+        boolean secret =
+                handler(row.form()).filter(it -> it.secret(row.facts())).isPresent();
         if (secret) {
             Idempotency.inputIsSecret();
         }

@@ -25,7 +25,8 @@ final class TaskLiveTable {
                 .keyedByText("it.id")
                 // A cast ballot follows the read rule of its round.
                 .where("it.state = 'OPEN' OR it.state = 'DONE' AND it.seat IS NULL")
-                .visibleIf(scope -> scope.worksIn("it.initiative") + " OR " + inInbox(scope, audience.of(people.current().id())))
+                .visibleIf(scope -> scope.worksIn("it.initiative") + " OR "
+                        + inInbox(scope, audience.of(people.current().id())))
                 .initiative("it.initiative")
                 .computed("name", Type.TEXT, named, Names::task)
                 .computed("subject", Type.TEXT, named, Names::subject)
@@ -33,7 +34,10 @@ final class TaskLiveTable {
                 .computed("projectName", Type.TEXT, named, Names::project)
                 .text("process", "it.process")
                 .text("definition", "it.element", TaskRow::kebab)
-                .code("status", "CASE WHEN it.state = 'OPEN' AND it.held THEN 'ON_HOLD' ELSE it.state END", "table.tasks.status")
+                .code(
+                        "status",
+                        "CASE WHEN it.state = 'OPEN' AND it.held THEN 'ON_HOLD' ELSE it.state END",
+                        "table.tasks.status")
                 .person("assignee", "coalesce(it.done_by, it.assignee)")
                 .time("createdAt", "it.created")
                 .time("dueAt", "it.due")
@@ -54,7 +58,10 @@ final class TaskLiveTable {
         Map<String, TaskThings.Thing> about = things.of(rows);
         return rows.stream().collect(Collectors.toMap(TaskRow::id, row -> {
             TaskThings.Thing thing = Objects.requireNonNull(about.get(row.id()));
-            return new Names(names.of(row), thing.subject(), thing.project() == null ? null : thing.project().name());
+            return new Names(
+                    names.of(row),
+                    thing.subject(),
+                    thing.project() == null ? null : thing.project().name());
         }));
     }
 }

@@ -47,10 +47,10 @@ class TaskRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("task", "inbox_task")
-                .liveTable(TaskLiveTable.of(table, names, things, audience, people))
+                        .liveTable(TaskLiveTable.of(table, names, things, audience, people))
                         .readableBy(READERS)
                         .events("task.claimed", "task.created", "task.given-back", REASSIGNED, FELL_BACK, REMINDED)
-                .with(taskEvents())
+                        .with(taskEvents())
                         .events(FORM, "task.submitted")
                         .address("/tasks/{id}")
                         .files(PageFiles.onPage("/tasks/{task}", FILES)

@@ -30,7 +30,8 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
     public static final int MAX_LENGTH = 2_000;
 
     /** @param mentions usernames of team members, in addition to those that follow an at sign in the text */
-    public record TeamCommentInput(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String text, @Nullable List<String> mentions) {}
+    public record TeamCommentInput(
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String text, @Nullable List<String> mentions) {}
 
     private final TeamCommentTable table;
     private final Colleagues colleagues;

@@ -86,26 +86,38 @@ class ServiceAccountsTest {
         String initiative = "/api/initiatives/" + stage.initiative();
         UUID id = professional(stage);
         PersonView issuer = testPeople.withPassword("leaving-" + id, PASSWORD, Role.ADMINISTRATOR);
-        var system = withToken(field(send(post("/api/tokens"), httpBasic(issuer.username(), PASSWORD), "{'serviceAccount':'" + id + "'}", 201), "token"));
+        var system = withToken(field(
+                send(
+                        post("/api/tokens"),
+                        httpBasic(issuer.username(), PASSWORD),
+                        "{'serviceAccount':'" + id + "'}",
+                        201),
+                "token"));
         send(patch("/api/people/" + issuer.id()), admin, "{'enabled':false,'roles':[]}", 200);
 
-        String pledge = """
+        String pledge =
+                """
                 {'data':{'initiative':'%s','contributor':'Fundación %s','project':'INITIATIVE','source':'COOPERATION',
                   'form':'CASH','amount':1000,'currency':'COP','due':'%s','purpose':'Estudios'}}
-                """.formatted(stage.initiative(), id, calendar.today());
-        String contribution = "/api/contributions/" + field(send(post("/api/contributions"), system, pledge, 201), "id");
+                """
+                        .formatted(stage.initiative(), id, calendar.today());
+        String contribution =
+                "/api/contributions/" + field(send(post("/api/contributions"), system, pledge, 201), "id");
         String movement = "{'data':{'day':'" + calendar.today() + "','amount':500,'concept':'Estudio'%s}}";
         send(post(contribution + "/receipts"), system, movement.formatted(""), 200);
         send(post(contribution + "/spendings"), system, movement.formatted(",'payee':'Consultores'"), 200);
 
         mvc.perform(get(initiative + "/history").with(as.person(stage.director())))
                 .andExpect(content().string(containsString("Sistema contable registr")));
-        assertThat(check.differences(it -> Set.of("person", "account", "role", "initiative").contains(it.name())))
+        assertThat(check.differences(
+                        it -> Set.of("person", "account", "role", "initiative").contains(it.name())))
                 .noneMatch(it -> it.toString().contains(id.toString()));
 
-        send(patch(ACCOUNTS + "/" + id), admin, "{'initiatives':[]}", 200).andExpect(jsonPath("$.initiatives").isEmpty());
+        send(patch(ACCOUNTS + "/" + id), admin, "{'initiatives':[]}", 200)
+                .andExpect(jsonPath("$.initiatives").isEmpty());
         mvc.perform(get(initiative).with(system)).andExpect(status().isNotFound());
-        send(patch(ACCOUNTS + "/" + id), admin, "{'enabled':false}", 200).andExpect(jsonPath("$.enabled").value(false));
+        send(patch(ACCOUNTS + "/" + id), admin, "{'enabled':false}", 200)
+                .andExpect(jsonPath("$.enabled").value(false));
         send(patch(ACCOUNTS + "/" + id), admin, "{'enabled':true}", 200);
         mvc.perform(get("/api/me").with(system)).andExpect(status().isUnauthorized());
     }
@@ -118,16 +130,26 @@ class ServiceAccountsTest {
 
         assertThat(people.enabled()).isNotEmpty().doesNotContain(account);
         assertThat(people.having(Role.PROFESSIONAL)).doesNotContain(account);
-        assertThat(team.of(stage.initiative())).extracting(Team.Member::person).isNotEmpty().doesNotContain(id);
-        mvc.perform(get("/api/people?q=" + account.username()).with(admin)).andExpect(jsonPath("$.items").isEmpty());
-        mvc.perform(get("/api/tasks").with(as.person(id))).andExpect(jsonPath("$.items").isEmpty());
+        assertThat(team.of(stage.initiative()))
+                .extracting(Team.Member::person)
+                .isNotEmpty()
+                .doesNotContain(id);
+        mvc.perform(get("/api/people?q=" + account.username()).with(admin))
+                .andExpect(jsonPath("$.items").isEmpty());
+        mvc.perform(get("/api/tasks").with(as.person(id)))
+                .andExpect(jsonPath("$.items").isEmpty());
 
-        String seat = jdbc.queryForObject("SELECT '/api/bodies/' || body || '/seats/' || id FROM council_seat LIMIT 1", String.class);
+        String seat = jdbc.queryForObject(
+                "SELECT '/api/bodies/' || body || '/seats/' || id FROM council_seat LIMIT 1", String.class);
         for (String name : List.of(account.username(), account.displayName(), id.toString())) {
             send(put(seat + "/holder"), admin, "{'person':'" + name + "'}", 400);
             send(put(seat + "/substitute"), admin, "{'person':'" + name + "'}", 400);
         }
-        send(post("/api/initiatives/" + stage.initiative() + "/agreement/signatures"), as.person(id), "{'data':{}}", 403);
+        send(
+                post("/api/initiatives/" + stage.initiative() + "/agreement/signatures"),
+                as.person(id),
+                "{'data':{}}",
+                403);
         send(put("/api/people/" + id + "/password"), admin, "{'password':'" + PASSWORD + "'}", 403);
         send(post("/api/people/" + id + "/password-link"), admin, "{}", 403);
         send(patch("/api/people/" + id), admin, "{'email':'system@example.org'}", 403);
@@ -141,17 +163,21 @@ class ServiceAccountsTest {
         List<Difference> differences = check.differences(it -> it.name().equals("account"));
         jdbc.update("UPDATE person SET service = true WHERE id = ?::uuid", id);
 
-        assertThat(differences).filteredOn(it -> it.ids().containsValue(id)).extracting(Difference::field).containsExactly("serviceAccount");
+        assertThat(differences)
+                .filteredOn(it -> it.ids().containsValue(id))
+                .extracting(Difference::field)
+                .containsExactly("serviceAccount");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "{}",
-        "{'name':'ERP','roles':['ADMINISTRATOR']}",
-        "{'name':'ERP','roles':['DIRECTOR']}",
-        "{'name':'ERP','roles':['SECRETARY']}",
-        "{'name':'ERP','roles':['PROFESSIONAL'],'initiatives':['00000000-0000-0000-0000-000000000000']}"
-    })
+    @ValueSource(
+            strings = {
+                "{}",
+                "{'name':'ERP','roles':['ADMINISTRATOR']}",
+                "{'name':'ERP','roles':['DIRECTOR']}",
+                "{'name':'ERP','roles':['SECRETARY']}",
+                "{'name':'ERP','roles':['PROFESSIONAL'],'initiatives':['00000000-0000-0000-0000-000000000000']}"
+            })
     void invalidAccountsAreRejected(String body) throws Exception {
         send(post(ACCOUNTS), admin, body, 422);
     }
@@ -162,26 +188,44 @@ class ServiceAccountsTest {
         send(post(ACCOUNTS), as.person("auditor"), "{'name':'Power BI'}", 403);
         mvc.perform(get(ACCOUNTS).with(as.person("director"))).andExpect(status().isForbidden());
         mvc.perform(get("/service-accounts/new").with(visitor)).andExpect(status().isOk());
-        String page = mvc.perform(post("/service-accounts/new").param("name", "Power BI").param("role", "AUDITOR").param("enabled", "true").with(visitor))
-                .andExpect(status().isFound()).andReturn().getResponse().getRedirectedUrl();
+        String page = mvc.perform(post("/service-accounts/new")
+                        .param("name", "Power BI")
+                        .param("role", "AUDITOR")
+                        .param("enabled", "true")
+                        .with(visitor))
+                .andExpect(status().isFound())
+                .andReturn()
+                .getResponse()
+                .getRedirectedUrl();
 
-        mvc.perform(post(page).param("scope", "READ").with(as.visitor("auditor"))).andExpect(status().isForbidden());
+        mvc.perform(post(page).param("scope", "READ").with(as.visitor("auditor")))
+                .andExpect(status().isForbidden());
         mvc.perform(post(page).param("scope", "WRITE").with(visitor)).andExpect(status().isForbidden());
         mvc.perform(post(page).param("scope", "WORKER").param("topics", "").with(visitor))
                 .andExpect(content().string(containsString("Todos los temas")));
         mvc.perform(get("/tokens").with(visitor)).andExpect(content().string(containsString(page)));
         mvc.perform(post(page + "/edit").param("name", "").with(visitor)).andExpect(status().is(422));
-        mvc.perform(post(page + "/edit").param("name", "Power BI").param("role", "").with(visitor)).andExpect(redirectedUrl(page));
+        mvc.perform(post(page + "/edit")
+                        .param("name", "Power BI")
+                        .param("role", "")
+                        .with(visitor))
+                .andExpect(redirectedUrl(page));
         mvc.perform(post(page).param("scope", "READ").with(visitor)).andExpect(status().isConflict());
     }
 
     private UUID professional(CreationScene.Stage stage) throws Exception {
-        String body = "{'name':'Sistema contable','roles':['PROFESSIONAL'],'initiatives':['" + stage.initiative() + "']}";
+        String body =
+                "{'name':'Sistema contable','roles':['PROFESSIONAL'],'initiatives':['" + stage.initiative() + "']}";
         return UUID.fromString(field(send(post(ACCOUNTS), admin, body, 201), "id"));
     }
 
-    private ResultActions send(MockHttpServletRequestBuilder call, RequestPostProcessor caller, String body, int expected) throws Exception {
-        return mvc.perform(call.with(caller).contentType(MediaType.APPLICATION_JSON).content(body.replace('\'', '"'))).andExpect(status().is(expected));
+    private ResultActions send(
+            MockHttpServletRequestBuilder call, RequestPostProcessor caller, String body, int expected)
+            throws Exception {
+        return mvc.perform(call.with(caller)
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .content(body.replace('\'', '"')))
+                .andExpect(status().is(expected));
     }
 
     private static String field(ResultActions response, String name) throws Exception {

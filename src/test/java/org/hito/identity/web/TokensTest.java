@@ -78,7 +78,8 @@ class TokensTest {
     RecordCheck check;
 
     @Autowired
-    @Qualifier("requestMappingHandlerMapping") RequestMappingHandlerMapping mappings;
+    @Qualifier("requestMappingHandlerMapping")
+    RequestMappingHandlerMapping mappings;
 
     private PersonView owner;
 
@@ -95,7 +96,10 @@ class TokensTest {
     @Test
     void aTokenHasTheChosenNameScopeAndExpiry() throws Exception {
         Instant expiry = clock.instant().plus(Duration.ofDays(200)).truncatedTo(ChronoUnit.SECONDS);
-        String token = field(create("{'name':' Power BI ','scope':'READ','expiresAt':'" + expiry + "'}").andExpect(status().isCreated()), "token");
+        String token = field(
+                create("{'name':' Power BI ','scope':'READ','expiresAt':'" + expiry + "'}")
+                        .andExpect(status().isCreated()),
+                "token");
 
         clock.moveTo(expiry.minusSeconds(1));
         mvc.perform(get("/api/tokens").with(withToken(token)))
@@ -112,25 +116,30 @@ class TokensTest {
         clock.moveTo(clock.instant());
         mvc.perform(signedIn().contentType(type)).andExpect(status().isCreated());
 
-        assertThat(tokens.of(owner.id())).singleElement()
+        assertThat(tokens.of(owner.id()))
+                .singleElement()
                 .returns(TokenScope.WRITE, Tokens.Listed::scope)
                 .returns(clock.instant().plus(Duration.ofDays(30)), Tokens.Listed::expiresAt);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
-        "{'scope':'ADMIN'} | scope | option",
-        "{'scopes':'READ'} | scopes | unknown",
-        "{'name':' '} | name | required",
-        "{'expiresAt':'2001-01-01T00:00:00Z'} | expiresAt | min",
-        "{'expiresAt':'2999-01-01'} | expiresAt | max",
-        "{'expiresAt':'soon'} | expiresAt | type",
-        "{'scope':'READ','topics':['a']} | topics | hidden",
-        "{'scope':'WORKER','topics':[]} | topics | pattern",
-        "{'scope':'WORKER','topics':[null]} | topics | pattern"
-    })
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "{'scope':'ADMIN'} | scope | option",
+                "{'scopes':'READ'} | scopes | unknown",
+                "{'name':' '} | name | required",
+                "{'expiresAt':'2001-01-01T00:00:00Z'} | expiresAt | min",
+                "{'expiresAt':'2999-01-01'} | expiresAt | max",
+                "{'expiresAt':'soon'} | expiresAt | type",
+                "{'scope':'READ','topics':['a']} | topics | hidden",
+                "{'scope':'WORKER','topics':[]} | topics | pattern",
+                "{'scope':'WORKER','topics':[null]} | topics | pattern"
+            })
     void invalidFieldsAreNamed(String body, String field, String code) throws Exception {
-        create(body).andExpect(status().is(422))
+        create(body)
+                .andExpect(status().is(422))
                 .andExpect(jsonPath("$.errors[0].field").value(field))
                 .andExpect(jsonPath("$.errors[0].code").value(code));
     }
@@ -149,7 +158,8 @@ class TokensTest {
         String token = as.token(owner.id(), TokenScope.WRITE);
 
         mvc.perform(post("/api/tokens").with(withToken(token))).andExpect(status().isUnauthorized());
-        mvc.perform(post("/api/tokens").with(httpBasic(owner.username(), token))).andExpect(status().isUnauthorized());
+        mvc.perform(post("/api/tokens").with(httpBasic(owner.username(), token)))
+                .andExpect(status().isUnauthorized());
     }
 
     @Test
@@ -163,7 +173,9 @@ class TokensTest {
 
         assertThat(routes).hasSizeGreaterThan(200).allSatisfy(route -> mvc.perform(
                         request(route.getKey().asHttpMethod(), route.getValue().replaceAll("\\{[^}]+}", "1"))
-                                .contentType(MediaType.APPLICATION_JSON).content("{").with(withToken(token)))
+                                .contentType(MediaType.APPLICATION_JSON)
+                                .content("{")
+                                .with(withToken(token)))
                 .andExpect(status().isForbidden())
                 .andExpect(jsonPath("$.detail", containsString("solo lectura"))));
     }
@@ -198,13 +210,26 @@ class TokensTest {
     @Test
     void thePageShowsTheSecretOnceToSomebodyWithoutAPassword() throws Exception {
         RequestPostProcessor visitor = as.visitor("token-" + UUID.randomUUID());
-        mvc.perform(post("/me/tokens").param("name", "<Excel>").param("expiresAt", "2001-01-01").with(visitor))
+        mvc.perform(post("/me/tokens")
+                        .param("name", "<Excel>")
+                        .param("expiresAt", "2001-01-01")
+                        .with(visitor))
                 .andExpect(status().is(422))
                 .andExpect(content().string(containsString("value=\"&lt;Excel&gt;\"")));
 
-        String page = mvc.perform(post("/me/tokens").param("name", "<Excel>").param("scope", "READ").with(visitor))
-                .andReturn().getResponse().getContentAsString();
-        String token = Pattern.compile("class=\"secret\">([^<]+)").matcher(page).results().findFirst().orElseThrow().group(1);
+        String page = mvc.perform(post("/me/tokens")
+                        .param("name", "<Excel>")
+                        .param("scope", "READ")
+                        .with(visitor))
+                .andReturn()
+                .getResponse()
+                .getContentAsString();
+        String token = Pattern.compile("class=\"secret\">([^<]+)")
+                .matcher(page)
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
 
         mvc.perform(get("/api/me").with(withToken(token))).andExpect(status().isOk());
         mvc.perform(get("/me/tokens").with(visitor))
@@ -218,12 +243,17 @@ class TokensTest {
         String id = field(create("{'expiresAt':'" + clock.instant().plusMillis(1) + "'}"), "id");
 
         mvc.perform(get("/api/tokens/all").with(as.person(owner.id()))).andExpect(status().isForbidden());
-        String next = field(mvc.perform(get("/api/tokens/all?limit=1").with(as.person("admin")))
-                .andExpect(jsonPath("$.items[0].owner.name").value(owner.displayName())), "next");
-        mvc.perform(get("/api/tokens/all?after=" + next).with(as.person("admin"))).andExpect(jsonPath("$.items[0].id", not(id)));
+        String next = field(
+                mvc.perform(get("/api/tokens/all?limit=1").with(as.person("admin")))
+                        .andExpect(jsonPath("$.items[0].owner.name").value(owner.displayName())),
+                "next");
+        mvc.perform(get("/api/tokens/all?after=" + next).with(as.person("admin")))
+                .andExpect(jsonPath("$.items[0].id", not(id)));
         String revoke = "/people/" + owner.id() + "/tokens/" + id + "/revoke";
-        mvc.perform(get("/tokens").with(as.visitor("admin"))).andExpect(content().string(containsString(revoke)));
-        mvc.perform(post(revoke).param("from", "list").with(as.visitor("admin"))).andExpect(redirectedUrl("/tokens"));
+        mvc.perform(get("/tokens").with(as.visitor("admin")))
+                .andExpect(content().string(containsString(revoke)));
+        mvc.perform(post(revoke).param("from", "list").with(as.visitor("admin")))
+                .andExpect(redirectedUrl("/tokens"));
 
         assertThat(tokens.find(UUID.fromString(id))).isEmpty();
     }
@@ -232,7 +262,9 @@ class TokensTest {
     void aScopeThatWasChangedInTheDatabaseDiffersFromTheAuditLog() throws Exception {
         String changed = field(create("{'name':'Excel','scope':'READ'}"), "id");
         Instant expiry = clock.instant().plusNanos(60_000_000_789L);
-        UUID intact = tokens.make(owner.id(), new TokenTerms(owner.id(), null, TokenScope.WORKER, expiry, List.of("b", "a"))).id();
+        UUID intact = tokens.make(
+                        owner.id(), new TokenTerms(owner.id(), null, TokenScope.WORKER, expiry, List.of("b", "a")))
+                .id();
         jdbc.update("UPDATE access_token SET scope = 'WRITE' WHERE id = ?::uuid", changed);
         List<Difference> differences = check.differences(it -> it.name().equals("token"));
         jdbc.update("UPDATE access_token SET scope = 'READ' WHERE id = ?::uuid", changed);
@@ -244,7 +276,10 @@ class TokensTest {
     }
 
     private void setRoles(String roles) throws Exception {
-        mvc.perform(patch("/api/people/" + owner.id()).contentType(MediaType.APPLICATION_JSON).content("{\"roles\":" + roles + "}").with(as.person("admin")))
+        mvc.perform(patch("/api/people/" + owner.id())
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .content("{\"roles\":" + roles + "}")
+                        .with(as.person("admin")))
                 .andExpect(status().isOk());
     }
 

@@ -3,11 +3,11 @@ package org.hito.integration.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
-import org.hito.testing.WholeDemonstration;
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
+import org.hito.testing.WholeDemonstration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,9 +19,11 @@ import org.springframework.test.web.servlet.request.RequestPostProcessor;
 @WholeDemonstration
 class DemonstrationEventsIT {
 
-    @Autowired MockMvc mvc;
+    @Autowired
+    MockMvc mvc;
 
-    @Autowired As as;
+    @Autowired
+    As as;
 
     @ParameterizedTest
     @ValueSource(strings = {"director", "council1", "advisor1"})

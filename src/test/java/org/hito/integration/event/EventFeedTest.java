@@ -21,9 +21,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.audit.AuditOutbox;
-import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordTypes;
 import org.hito.council.rule.Vote;
@@ -47,23 +45,32 @@ class EventFeedTest {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
 
-    @Autowired MockMvc mvc;
+    @Autowired
+    MockMvc mvc;
 
-    @Autowired As as;
+    @Autowired
+    As as;
 
-    @Autowired CreationScene scene;
+    @Autowired
+    CreationScene scene;
 
-    @Autowired EventFeed feed;
+    @Autowired
+    EventFeed feed;
 
-    @Autowired RecordTypes records;
+    @Autowired
+    RecordTypes records;
 
-    @Autowired Trail.EngineHistory log;
+    @Autowired
+    Trail.EngineHistory log;
 
-    @Autowired TransactionTemplate transaction;
+    @Autowired
+    TransactionTemplate transaction;
 
-    @Autowired JdbcTemplate jdbc;
+    @Autowired
+    JdbcTemplate jdbc;
 
-    @Autowired JsonMapper json;
+    @Autowired
+    JsonMapper json;
 
     @AfterEach
     void stopThreads() {
@@ -83,10 +90,14 @@ class EventFeedTest {
         CloudEvent event = new JsonFormat().deserialize(json.writeValueAsBytes(JsonPath.read(page, "$.items[1]")));
         assertThat(JsonPath.<Map<String, String>>read(page, "$.items[1].data"))
                 .isEqualTo(Map.of(
-                        "initiative", stage.initiative().toString(),
-                        "milestone", "M1",
-                        "url", event.getSource() + "initiatives/" + stage.initiative(),
-                        "apiUrl", event.getSource() + "api/initiatives/" + stage.initiative()));
+                        "initiative",
+                        stage.initiative().toString(),
+                        "milestone",
+                        "M1",
+                        "url",
+                        event.getSource() + "initiatives/" + stage.initiative(),
+                        "apiUrl",
+                        event.getSource() + "api/initiatives/" + stage.initiative()));
         assertThat(types(poll(200, stage.director(), own)))
                 .containsSubsequence("hito.initiative.registered", "hito.task.completed", "hito.vote.closed");
         assertThat(types(poll(200, scene.chair(stage), own)))

@@ -65,17 +65,42 @@ class LiveTablesIT {
     void rowsAndValuesAgreeWithTheApi(String user) {
         List<JsonNode> initiatives = each(user, list(user, "/api/initiatives"), "/api/initiatives/%s");
         assertSame(user, "initiatives", initiatives, "id name status phase directorName territory late registeredAt");
-        assertSame(user, "milestones", parts(initiatives, "milestones"), "phase status planned firstPlanned submissions=round");
-        assertSame(user, "health", each(user, initiatives, "/api/initiatives/%s/status"), "initiative overall funding=dimensions/3/level");
-        assertSame(user, "decisions", list(user, "/api/decisions"), "id title outcome seats recused votesApprove=votes/APPROVE");
-        assertSame(user, "conditions", list(user, "/api/conditions"), "id text status due late ownerName decision=round");
+        assertSame(
+                user,
+                "milestones",
+                parts(initiatives, "milestones"),
+                "phase status planned firstPlanned submissions=round");
+        assertSame(
+                user,
+                "health",
+                each(user, initiatives, "/api/initiatives/%s/status"),
+                "initiative overall funding=dimensions/3/level");
+        assertSame(
+                user,
+                "decisions",
+                list(user, "/api/decisions"),
+                "id title outcome seats recused votesApprove=votes/APPROVE");
+        assertSame(
+                user, "conditions", list(user, "/api/conditions"), "id text status due late ownerName decision=round");
         assertSame(user, "organisations", list(user, "/api/actors"), "id name taxId kind size municipality");
-        assertSame(user, "enrolments", each(user, initiatives, "/api/initiatives/%s/enrolments"), "id chainLink organisationName=firm/name");
-        assertSame(user, "market-steps", each(user, initiatives, "/api/initiatives/%s/markets"), "id reachedOn organisationName=firm/name");
+        assertSame(
+                user,
+                "enrolments",
+                each(user, initiatives, "/api/initiatives/%s/enrolments"),
+                "id chainLink organisationName=firm/name");
+        assertSame(
+                user,
+                "market-steps",
+                each(user, initiatives, "/api/initiatives/%s/markets"),
+                "id reachedOn organisationName=firm/name");
 
         List<JsonNode> indicators = each(user, initiatives, "/api/initiatives/%s/indicators");
         assertSame(user, "indicators", indicators, "id name expected due baseline=baseline/value lastValue=last/value");
-        assertSame(user, "measurements", each(user, indicators, "/api/indicators/%s/measurements"), "id value date=on source");
+        assertSame(
+                user,
+                "measurements",
+                each(user, indicators, "/api/indicators/%s/measurements"),
+                "id value date=on source");
         assertSameActions(user, initiatives);
         assertSameMoney(user);
     }
@@ -85,7 +110,8 @@ class LiveTablesIT {
         String user = "council3";
         List<String> closed = List.of("projects", "actions", "conditions");
         closed.forEach(table -> assertThat(rows(user, table)).as(table).isNotEmpty());
-        String recuse = "UPDATE council_round_seat SET recusal = 'DECLARED' WHERE holder = '%s'".formatted(as.view(user).id());
+        String recuse = "UPDATE council_round_seat SET recusal = 'DECLARED' WHERE holder = '%s'"
+                .formatted(as.view(user).id());
 
         withChange(user, recuse, () -> {
             closed.forEach(table -> assertThat(rows(user, table)).as(table).isEmpty());
@@ -100,10 +126,16 @@ class LiveTablesIT {
                 INSERT INTO inbox_todo (id, initiative, title, details, assignee, due, done, created_by)
                 SELECT gen_random_uuid(), id, '=1+1', '', director, DATE '2027-03-12', false, director FROM initiative
                 """;
-        withChange("auditor", insert, () -> assertSame("auditor", "todos",
-                each("auditor", list("auditor", "/api/initiatives"), "/api/initiatives/%s/todos"),
-                "id title due done assignee assigneeName initiativeName"));
-        withChange("council1", insert, () -> assertThat(rows("council1", "todos")).isEmpty());
+        withChange(
+                "auditor",
+                insert,
+                () -> assertSame(
+                        "auditor",
+                        "todos",
+                        each("auditor", list("auditor", "/api/initiatives"), "/api/initiatives/%s/todos"),
+                        "id title due done assignee assigneeName initiativeName"));
+        withChange(
+                "council1", insert, () -> assertThat(rows("council1", "todos")).isEmpty());
     }
 
     @Test
@@ -121,7 +153,8 @@ class LiveTablesIT {
                 FROM added m JOIN contribution c ON c.id = m.contribution WHERE m.concept = 'budget'
                 """;
         withChange("council1", insert, () -> {
-            assertThat(values(rows("council1", "expenses"), "concept inProjectBudget")).contains("budget|true", "outside|false");
+            assertThat(values(rows("council1", "expenses"), "concept inProjectBudget"))
+                    .contains("budget|true", "outside|false");
             assertSameMoney("council1");
         });
     }
@@ -131,7 +164,8 @@ class LiveTablesIT {
         List<String> ids = values(rows("auditor", "organisations"), "id");
         String merge = "UPDATE organisation SET merged_into = '%s' WHERE id = '%s'".formatted(ids.get(1), ids.get(0));
 
-        withChange("auditor", merge, () -> assertThat(values(rows("auditor", "organisations"), "id")).isEqualTo(ids.subList(1, ids.size())));
+        withChange("auditor", merge, () -> assertThat(values(rows("auditor", "organisations"), "id"))
+                .isEqualTo(ids.subList(1, ids.size())));
     }
 
     @Test
@@ -143,25 +177,32 @@ class LiveTablesIT {
         assertThat(values(ofTeam, "status")).contains("OPEN", "DONE");
         assertThat(values(ofTeam, "id"))
                 .containsAll(values(list("director", "/api/tasks"), "id"))
-                .doesNotContainAnyElementsOf(jdbc.queryForList("SELECT id FROM inbox_task WHERE seat IS NOT NULL AND state = 'DONE'", String.class));
+                .doesNotContainAnyElementsOf(jdbc.queryForList(
+                        "SELECT id FROM inbox_task WHERE seat IS NOT NULL AND state = 'DONE'", String.class));
     }
 
     @Test
     void everyTableHasItsDescribedColumnsAndLabelsInEveryFormat() {
-        assertThat(list("auditor", "/api/tables")).hasSameSizeAs(tables.all()).isNotEmpty().allSatisfy(table -> {
-            String name = table.path("name").asString();
-            List<String> columns = values(parts(List.of(table), "columns"), "name");
-            List<JsonNode> rows = rows("auditor", name);
-            for (JsonNode row : rows) {
-                assertThat(row.propertyNames()).containsExactlyElementsOf(columns);
-                assertThat(row.toString()).as("a code without a label").doesNotContainPattern("Label\":\"[A-Z_]{4,}\"");
-            }
-            assertThat(TableFileTest.sheet(open("auditor", "/api/tables/" + name + ".xlsx").getContentAsByteArray()))
-                    .as(name)
-                    .hasSize(rows.size() + 1);
-            assertThat(open("auditor", "/api/tables/" + name + ".csv").getContentAsString())
-                    .startsWith('\ufeff' + Csv.line(columns.toArray()));
-        });
+        assertThat(list("auditor", "/api/tables"))
+                .hasSameSizeAs(tables.all())
+                .isNotEmpty()
+                .allSatisfy(table -> {
+                    String name = table.path("name").asString();
+                    List<String> columns = values(parts(List.of(table), "columns"), "name");
+                    List<JsonNode> rows = rows("auditor", name);
+                    for (JsonNode row : rows) {
+                        assertThat(row.propertyNames()).containsExactlyElementsOf(columns);
+                        assertThat(row.toString())
+                                .as("a code without a label")
+                                .doesNotContainPattern("Label\":\"[A-Z_]{4,}\"");
+                    }
+                    assertThat(TableFileTest.sheet(open("auditor", "/api/tables/" + name + ".xlsx")
+                                    .getContentAsByteArray()))
+                            .as(name)
+                            .hasSize(rows.size() + 1);
+                    assertThat(open("auditor", "/api/tables/" + name + ".csv").getContentAsString())
+                            .startsWith('\ufeff' + Csv.line(columns.toArray()));
+                });
     }
 
     @Test
@@ -173,9 +214,12 @@ class LiveTablesIT {
             List<JsonNode> expected = name.equals("organisations")
                     ? list("director", "/api/actors?initiative=" + energy)
                     : rows("director", name).stream()
-                            .filter(it -> energy.equals(it.path(name.equals("initiatives") ? "id" : "initiative").asString("")))
+                            .filter(it -> energy.equals(it.path(name.equals("initiatives") ? "id" : "initiative")
+                                    .asString("")))
                             .toList();
-            assertThat(values(list("director", path), "id")).as(name).containsExactlyInAnyOrderElementsOf(values(expected, "id"));
+            assertThat(values(list("director", path), "id"))
+                    .as(name)
+                    .containsExactlyInAnyOrderElementsOf(values(expected, "id"));
             assertThat(list("table-stranger", path)).as(name).isEmpty();
         }
     }
@@ -190,12 +234,14 @@ class LiveTablesIT {
                        to_timestamp(n), CASE n WHEN 2199 THEN md5('live1')::uuid END
                 FROM generate_series(0, 2199) n, (SELECT * FROM results_indicator LIMIT 1) i
                 """;
-        withChange("auditor", insert, () -> assertThat(open("auditor", "/api/tables/measurements.csv").getContentAsString().lines())
-                    .filteredOn(it -> it.contains("Batch test"))
-                    .hasSize(1099)
-                    .doesNotHaveDuplicates()
-                    .anyMatch(it -> it.contains("\"1990-01-02\",\"3\""))
-                    .noneMatch(it -> it.contains("1990-01-01")));
+        withChange("auditor", insert, () -> assertThat(open("auditor", "/api/tables/measurements.csv")
+                        .getContentAsString()
+                        .lines())
+                .filteredOn(it -> it.contains("Batch test"))
+                .hasSize(1099)
+                .doesNotHaveDuplicates()
+                .anyMatch(it -> it.contains("\"1990-01-02\",\"3\""))
+                .noneMatch(it -> it.contains("1990-01-01")));
     }
 
     @Test
@@ -205,19 +251,28 @@ class LiveTablesIT {
         HttpHeaders basic = new HttpHeaders();
         basic.setBasicAuth("director", as.token(as.view("director").id(), TokenScope.READ));
 
-        assertThat(mvc.perform(get("/api/tables/initiatives.csv").headers(basic)).andReturn().getResponse().getContentAsString())
+        assertThat(mvc.perform(get("/api/tables/initiatives.csv").headers(basic))
+                        .andReturn()
+                        .getResponse()
+                        .getContentAsString())
                 .contains("\"Energía Eléctrica\",\"OPERATING\"");
         assertThat(jdbc.queryForObject(logged, Long.class)).isEqualTo(before + 1);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             /tables              | /api/tables/expenses.csv
             /tables/expenses     | {&quot;amount&quot;, type number}
             /tables/expenses.csv | ,"amount","currency"
             """)
     void pagesAndTheirDownloadsWorkWithASession(String path, String expected) throws Exception {
-        assertThat(mvc.perform(get(path).with(as.visitor("council1"))).andReturn().getResponse().getContentAsString())
+        assertThat(mvc.perform(get(path).with(as.visitor("council1")))
+                        .andReturn()
+                        .getResponse()
+                        .getContentAsString())
                 .contains(expected);
     }
 
@@ -261,7 +316,8 @@ class LiveTablesIT {
         assertSame(user, "contributions", contributions, "id projectName amount received spent currency status late");
 
         Map<Boolean, List<JsonNode>> movements = parts(contributions, "movements").stream()
-                .collect(Collectors.partitioningBy(it -> it.path("kind").asString().equals("SPENT")));
+                .collect(Collectors.partitioningBy(
+                        it -> it.path("kind").asString().equals("SPENT")));
         List<JsonNode> expenses = new ArrayList<>(movements.get(true));
         List<String> counted = values(contributions, "id");
         each(user, projects, "/api/projects/%s/spendings").stream()
@@ -283,7 +339,9 @@ class LiveTablesIT {
 
     private static List<String> values(List<JsonNode> rows, String paths) {
         return rows.stream()
-                .map(row -> Stream.of(paths.split(" ")).map(it -> row.at("/" + it).asString("")).collect(Collectors.joining("|")))
+                .map(row -> Stream.of(paths.split(" "))
+                        .map(it -> row.at("/" + it).asString(""))
+                        .collect(Collectors.joining("|")))
                 .toList();
     }
 
@@ -292,7 +350,9 @@ class LiveTablesIT {
     }
 
     private List<JsonNode> each(String user, List<JsonNode> parents, String path) {
-        return values(parents, "id").stream().flatMap(id -> list(user, path.formatted(id)).stream()).toList();
+        return values(parents, "id").stream()
+                .flatMap(id -> list(user, path.formatted(id)).stream())
+                .toList();
     }
 
     private List<JsonNode> rows(String user, String table) {
@@ -302,21 +362,25 @@ class LiveTablesIT {
     /** The items of all pages, a single record, or nothing if the user may not read it. */
     private List<JsonNode> list(String user, String path) {
         return PageOf.<JsonNode>all(after -> {
-            MockHttpServletResponse response =
-                    open(user, after == null ? path : path + (path.contains("?") ? "&" : "?") + "after=" + after);
-            if (Set.of(403, 404).contains(response.getStatus()) && !path.startsWith("/api/tables")) {
-                return PageOf.empty();
-            }
-            assertThat(response.getStatus()).as(path).isEqualTo(200);
-            JsonNode body = json.readTree(response.getContentAsByteArray());
-            return body.has("items")
-                    ? new PageOf<>(body.path("items").valueStream().toList(), body.path("next").stringValue(null))
-                    : new PageOf<>(List.of(body), null);
-        }).toList();
+                    MockHttpServletResponse response = open(
+                            user, after == null ? path : path + (path.contains("?") ? "&" : "?") + "after=" + after);
+                    if (Set.of(403, 404).contains(response.getStatus()) && !path.startsWith("/api/tables")) {
+                        return PageOf.empty();
+                    }
+                    assertThat(response.getStatus()).as(path).isEqualTo(200);
+                    JsonNode body = json.readTree(response.getContentAsByteArray());
+                    return body.has("items")
+                            ? new PageOf<>(
+                                    body.path("items").valueStream().toList(),
+                                    body.path("next").stringValue(null))
+                            : new PageOf<>(List.of(body), null);
+                })
+                .toList();
     }
 
     private MockHttpServletResponse open(String user, String path) {
-        return assertDoesNotThrow(() -> mvc.perform(get(path).header("Authorization", bearers.computeIfAbsent(user, as::bearer))))
+        return assertDoesNotThrow(
+                        () -> mvc.perform(get(path).header("Authorization", bearers.computeIfAbsent(user, as::bearer))))
                 .andReturn()
                 .getResponse();
     }

@@ -31,7 +31,11 @@ import org.springframework.web.util.DisconnectedClientHelper;
 class TableFileTest {
 
     private static final ZoneId BOGOTA = ZoneId.of("America/Bogota");
-    private static final TableDescription TABLE = new TableDescription("test", "", "", "",
+    private static final TableDescription TABLE = new TableDescription(
+            "test",
+            "",
+            "",
+            "",
             Stream.of(Type.values()).map(it -> new Column(it.name(), it, "")).toList());
 
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();

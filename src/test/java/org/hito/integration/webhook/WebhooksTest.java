@@ -46,13 +46,26 @@ class WebhooksTest {
 
     private static final String REGISTERED = "hito.initiative.registered";
 
-    @Autowired MockMvc mvc;
-    @Autowired As as;
-    @Autowired CreationScene scene;
-    @Autowired MovableClock clock;
-    @Autowired AddressGuard guard;
-    @Autowired WebhookDispatcher dispatcher;
-    @Autowired WebhookTable table;
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    AddressGuard guard;
+
+    @Autowired
+    WebhookDispatcher dispatcher;
+
+    @Autowired
+    WebhookTable table;
 
     private WebhookReceiver receiver;
     private UUID admin;
@@ -95,14 +108,18 @@ class WebhooksTest {
         Request retry = receiver.requests().get(1);
         retry.verify(secret);
         assertThat(retry.body()).isEqualTo(first.body());
-        assertThat(retry.id()).isEqualTo(first.id()).isEqualTo(first.json().path("id").asString());
-        assertThat(retry.headers().get("webhook-timestamp")).isNotEqualTo(first.headers().get("webhook-timestamp"));
+        assertThat(retry.id())
+                .isEqualTo(first.id())
+                .isEqualTo(first.json().path("id").asString());
+        assertThat(retry.headers().get("webhook-timestamp"))
+                .isNotEqualTo(first.headers().get("webhook-timestamp"));
         assertThat(log("DELIVERED").at("/0/attempts").asInt()).isEqualTo(2);
         assertThat(api(get(path), 200).path("status").asString()).isEqualTo("ENABLED");
     }
 
     @Test
-    void aDeadReceiverIsProbedAndReportedAndGetsItsBacklogWhenItReturns(@Autowired WebhookAlerts alerts) throws Exception {
+    void aDeadReceiverIsProbedAndReportedAndGetsItsBacklogWhenItReturns(@Autowired WebhookAlerts alerts)
+            throws Exception {
         receiver.goDown();
         List<String> events = List.of(newEvent(), newEvent(), newEvent());
         dispatch();
@@ -169,7 +186,9 @@ class WebhooksTest {
             create(Map.of("url", other.url(), "types", List.of("hito.initiative.*")), 201);
             newEvent();
             List<CompletableFuture<Void>> senders = dispatcher.dispatch();
-            await().atMost(Duration.ofMinutes(1)).until(() -> !other.requests().isEmpty() && !receiver.requests().isEmpty());
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() ->
+                            !other.requests().isEmpty() && !receiver.requests().isEmpty());
             assertThat(dispatcher.dispatch()).isEmpty();
             answer.complete(204);
             senders.forEach(CompletableFuture::join);
@@ -223,16 +242,25 @@ class WebhooksTest {
     @Test
     void privateAddressesAreCheckedAtRegistrationAndBeforeEachRequest() throws Exception {
         PrivateAddresses.allow(guard, false);
-        assertThat(create(Map.of("url", receiver.url()), 422).at("/errors/0/message").asString()).contains("hito.network.private-addresses");
+        assertThat(create(Map.of("url", receiver.url()), 422)
+                        .at("/errors/0/message")
+                        .asString())
+                .contains("hito.network.private-addresses");
         assertThat(api(post(path + "/test"), 200).path("failure").asString()).isEqualTo("PRIVATE_ADDRESS");
         assertThat(receiver.requests()).isEmpty();
     }
 
     @Test
     void invalidInputNamesEveryProblem() throws Exception {
-        for (String url : List.of("", "no url", "ftp://127.0.0.1", "http://user:password@127.0.0.1", "http://127.0.0.1:99999")) {
-            JsonNode errors = create(Map.of("url", url, "types", List.of("*", "hito.milestone.aproved"), "format", "XML"), 422).path("errors");
-            assertThat(errors).as(url).extracting(it -> it.path("field").asString()).containsExactly("url", "types", "format");
+        for (String url :
+                List.of("", "no url", "ftp://127.0.0.1", "http://user:password@127.0.0.1", "http://127.0.0.1:99999")) {
+            JsonNode errors = create(
+                            Map.of("url", url, "types", List.of("*", "hito.milestone.aproved"), "format", "XML"), 422)
+                    .path("errors");
+            assertThat(errors)
+                    .as(url)
+                    .extracting(it -> it.path("field").asString())
+                    .containsExactly("url", "types", "format");
             assertThat(errors.at("/1/message").asString()).contains("hito.milestone.aproved");
         }
     }
@@ -245,10 +273,15 @@ class WebhooksTest {
         request.verify(replacement);
         assertThatThrownBy(() -> request.verify(secret)).isInstanceOf(WebhookVerificationException.class);
 
-        String audited = jdbc.sql("SELECT string_agg(data::text, '') FROM audit_value JOIN audit_entry USING (stream, seq) WHERE event LIKE 'webhook.%'")
+        String audited = jdbc.sql(
+                        "SELECT string_agg(data::text, '') FROM audit_value JOIN audit_entry USING (stream, seq) WHERE event LIKE 'webhook.%'")
                 .query(String.class)
                 .single();
-        for (String shown : List.of(audited, api(get("/api/webhooks"), 200).toString(), page(get("/webhooks"), 200), page(get(path.replace("/api", "")), 200))) {
+        for (String shown : List.of(
+                audited,
+                api(get("/api/webhooks"), 200).toString(),
+                page(get("/webhooks"), 200),
+                page(get(path.replace("/api", "")), 200))) {
             assertThat(shown).contains("127.0.0.1").doesNotContain("whsec_", WebhookReceiver.URL_KEY);
         }
     }
@@ -257,15 +290,24 @@ class WebhooksTest {
     void thePageCreatesATeamsWebhookThatPostsALabelAndALink() throws Exception {
         api(delete(path), 204);
         api(get(path), 404);
-        assertThat(page(post("/webhooks/new").param("url", "teams").param("name", "Canal"), 422)).contains("id=\"url-error\"", "value=\"Canal\"");
-        assertThat(page(post("/webhooks/new").param("url", receiver.url()).param("format", "TEAMS").param("types", REGISTERED), 200)).contains("whsec_");
+        assertThat(page(post("/webhooks/new").param("url", "teams").param("name", "Canal"), 422))
+                .contains("id=\"url-error\"", "value=\"Canal\"");
+        assertThat(page(
+                        post("/webhooks/new")
+                                .param("url", receiver.url())
+                                .param("format", "TEAMS")
+                                .param("types", REGISTERED),
+                        200))
+                .contains("whsec_");
         String initiative = newEvent();
         dispatch();
 
         assertThat(receiver.requests()).hasSize(1);
         JsonNode attachment = receiver.requests().get(0).json().at("/attachments/0");
         assertThat(attachment.path("contentType").asString()).isEqualTo("application/vnd.microsoft.card.adaptive");
-        assertThat(attachment.at("/content/body")).extracting(it -> it.path("text").asString()).containsExactly("Iniciativa registrada");
+        assertThat(attachment.at("/content/body"))
+                .extracting(it -> it.path("text").asString())
+                .containsExactly("Iniciativa registrada");
         assertThat(attachment.at("/content/actions/0/url").asString()).endsWith("/initiatives/" + initiative);
     }
 
@@ -274,8 +316,15 @@ class WebhooksTest {
     void onlyAdministratorsHaveAccess(String role) throws Exception {
         RequestPostProcessor other = as.person(scene.person("other", role));
         for (MockHttpServletRequestBuilder request : List.of(
-                get("/api/webhooks"), post("/api/webhooks").contentType(MediaType.APPLICATION_JSON).content("{}"),
-                get(path), get(path + "/deliveries"), delete(path), post(path + "/test"), post(path + "/secret"), post(path + "/pause"), post(path + "/redeliver"))) {
+                get("/api/webhooks"),
+                post("/api/webhooks").contentType(MediaType.APPLICATION_JSON).content("{}"),
+                get(path),
+                get(path + "/deliveries"),
+                delete(path),
+                post(path + "/test"),
+                post(path + "/secret"),
+                post(path + "/pause"),
+                post(path + "/redeliver"))) {
             mvc.perform(request.with(other)).andExpect(status().isForbidden());
         }
     }
@@ -286,7 +335,9 @@ class WebhooksTest {
     }
 
     private List<String> receivedInitiatives() {
-        return receiver.requests().stream().map(it -> it.json().at("/data/initiative").asString()).toList();
+        return receiver.requests().stream()
+                .map(it -> it.json().at("/data/initiative").asString())
+                .toList();
     }
 
     private void dispatch() {
@@ -303,7 +354,11 @@ class WebhooksTest {
     }
 
     private JsonNode create(Map<String, Object> body, int expected) throws Exception {
-        return api(post("/api/webhooks").contentType(MediaType.APPLICATION_JSON).content(JsonMapper.shared().writeValueAsString(body)), expected);
+        return api(
+                post("/api/webhooks")
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .content(JsonMapper.shared().writeValueAsString(body)),
+                expected);
     }
 
     private JsonNode api(MockHttpServletRequestBuilder request, int expected) throws Exception {
@@ -315,6 +370,10 @@ class WebhooksTest {
     }
 
     private String send(MockHttpServletRequestBuilder request, int expected) throws Exception {
-        return mvc.perform(request).andExpect(status().is(expected)).andReturn().getResponse().getContentAsString(StandardCharsets.UTF_8);
+        return mvc.perform(request)
+                .andExpect(status().is(expected))
+                .andReturn()
+                .getResponse()
+                .getContentAsString(StandardCharsets.UTF_8);
     }
 }

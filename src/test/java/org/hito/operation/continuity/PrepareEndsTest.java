@@ -104,8 +104,7 @@ class PrepareEndsTest {
         scene.run(
                 council.director(),
                 () -> complete.execute(
-                        task,
-                        JsonNodeFactory.instance.objectNode().put("prepared", "Presentarlo al nuevo concejo")));
+                        task, JsonNodeFactory.instance.objectNode().put("prepared", "Presentarlo al nuevo concejo")));
 
         assertThat(waiting(council.director(), plan)).isEmpty();
         assertThat(scene.as(council.director(), () -> ends.lines(council.initiative())))

@@ -41,7 +41,12 @@ class IdempotencyRulesTest {
             Pattern.compile("(?i).*(token|secret|password|link|url|path|address)|current");
 
     /** Fields that look like secrets but are not. A webhook's URL is only hashed, so that another URL gives 409. */
-    private static final Set<String> HARMLESS = Set.of("CommunityJson.address", "NetworkPages.address", "SentCommunity.address", "WebhookRequest.url", "WebhookPages.url");
+    private static final Set<String> HARMLESS = Set.of(
+            "CommunityJson.address",
+            "NetworkPages.address",
+            "SentCommunity.address",
+            "WebhookRequest.url",
+            "WebhookPages.url");
 
     @Autowired
     @Qualifier("requestMappingHandlerMapping")
@@ -65,22 +70,29 @@ class IdempotencyRulesTest {
                     var request = new MockHttpServletRequest("POST", route.path);
                     request.setAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE, route.path);
                     request.addHeader(Idempotency.HEADER, " ");
-                    assertThatThrownBy(() -> interceptor.preHandle(request, new MockHttpServletResponse(), route.handler))
+                    assertThatThrownBy(
+                                    () -> interceptor.preHandle(request, new MockHttpServletResponse(), route.handler))
                             .hasMessage("problem.bad-idempotency-key");
                     assertThat(route.response().toString())
                             .as("only JSON that is returned on the request's thread can be replayed")
-                            .doesNotContainPattern("byte\\[]|\\bResource\\b|Streaming|Emitter|Deferred|Callable|Future");
+                            .doesNotContainPattern(
+                                    "byte\\[]|\\bResource\\b|Streaming|Emitter|Deferred|Callable|Future");
                 });
     }
 
     @Test
     void everyPostOfTheApiDocumentsItsKey() {
-        JsonNode paths = JsonMapper.shared().readTree(Answer.of(mvc, 200, get("/v3/api-docs"))).path("paths");
+        JsonNode paths = JsonMapper.shared()
+                .readTree(Answer.of(mvc, 200, get("/v3/api-docs")))
+                .path("paths");
 
-        assertThat(paths.valueStream().filter(it -> it.has("post"))).isNotEmpty().allSatisfy(it -> {
-            assertThat(it.at("/post/parameters").findValuesAsString("name")).containsOnlyOnce(Idempotency.HEADER);
-            assertThat(it.at("/post/responses").has("409")).isTrue();
-        });
+        assertThat(paths.valueStream().filter(it -> it.has("post")))
+                .isNotEmpty()
+                .allSatisfy(it -> {
+                    assertThat(it.at("/post/parameters").findValuesAsString("name"))
+                            .containsOnlyOnce(Idempotency.HEADER);
+                    assertThat(it.at("/post/responses").has("409")).isTrue();
+                });
     }
 
     @Test
@@ -103,11 +115,16 @@ class IdempotencyRulesTest {
             }
         }
 
-        assertThat(unmarked).as("add @Secret, or list the field as harmless").isNotEmpty().isSubsetOf(HARMLESS);
+        assertThat(unmarked)
+                .as("add @Secret, or list the field as harmless")
+                .isNotEmpty()
+                .isSubsetOf(HARMLESS);
     }
 
     private static void collect(ResolvableType type, Set<Class<?>> seen, Set<String> unmarked) {
-        Arrays.stream(type.getGenerics()).filter(it -> !it.hasUnresolvableGenerics()).forEach(it -> collect(it, seen, unmarked));
+        Arrays.stream(type.getGenerics())
+                .filter(it -> !it.hasUnresolvableGenerics())
+                .forEach(it -> collect(it, seen, unmarked));
         Class<?> raw = type.toClass();
         if (raw.isRecord() && seen.add(raw)) {
             for (RecordComponent field : raw.getRecordComponents()) {

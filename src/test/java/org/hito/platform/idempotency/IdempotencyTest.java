@@ -202,7 +202,9 @@ class IdempotencyTest {
         events.publishEvent(new DataErased());
 
         assertThat(stored()).doesNotContain("Eulalia");
-        assertThat(Answer.of(mvc, 201, comment("Llamar a Eulalia"))).contains(id).doesNotContain("Eulalia");
+        assertThat(Answer.of(mvc, 201, comment("Llamar a Eulalia")))
+                .contains(id)
+                .doesNotContain("Eulalia");
         assertThat(comments()).isOne();
     }
 
@@ -221,7 +223,8 @@ class IdempotencyTest {
         Answer.of(mvc, 401, create.apply("wrong"));
         assertThat(stored()).doesNotContain(token);
 
-        Supplier<MockHttpServletRequestBuilder> write = () -> post("/api/calendar/address").header(Idempotency.HEADER, "1");
+        Supplier<MockHttpServletRequestBuilder> write =
+                () -> post("/api/calendar/address").header(Idempotency.HEADER, "1");
         send(write.get().with(as.person(name)));
         Answer.of(mvc, 403, write.get().header("Authorization", "Bearer " + token));
     }
@@ -230,14 +233,15 @@ class IdempotencyTest {
     void linksAreNotStoredAndIdentifyAnAnonymousCaller() {
         RequestPostProcessor admin = as.person(scene.person("admin", "ADMINISTRATOR"));
         for (UUID person : List.of(stage.director(), scene.person("other", null))) {
-            var link = post("/api/people/" + person + "/password-link")
-                    .with(admin)
-                    .header(Idempotency.HEADER, person);
-            String token = JsonPath.<String>read(Answer.of(mvc, 201, link), "$.path").replaceFirst(".*token=", "");
+            var link =
+                    post("/api/people/" + person + "/password-link").with(admin).header(Idempotency.HEADER, person);
+            String token =
+                    JsonPath.<String>read(Answer.of(mvc, 201, link), "$.path").replaceFirst(".*token=", "");
             assertThat(Answer.of(mvc, 201, link)).contains("expiresAt").doesNotContain("path");
             String body = "{\"token\":\"" + token + "\",\"password\":\"una frase bastante larga %s\"}";
 
-            assertThat(isReplay(keyed("/api/new-password").content(body.formatted("a")))).isFalse();
+            assertThat(isReplay(keyed("/api/new-password").content(body.formatted("a"))))
+                    .isFalse();
             assertThat(isReplay(keyed("/api/new-password").content(body.formatted("b"))))
                     .as("the password is not in the fingerprint")
                     .isTrue();
@@ -273,7 +277,8 @@ class IdempotencyTest {
         MvcResult second = send(form.apply("Hola"));
 
         assertThat(comments()).isOne();
-        assertThat(second.getResponse().getRedirectedUrl()).isEqualTo(first.getResponse().getRedirectedUrl());
+        assertThat(second.getResponse().getRedirectedUrl())
+                .isEqualTo(first.getResponse().getRedirectedUrl());
         assertThat(second.getFlashMap().get("notice")).isEqualTo("comment.added");
         send(form.apply("Otro"));
         send(form.apply("Hola"));
@@ -294,7 +299,9 @@ class IdempotencyTest {
     }
 
     private MockHttpServletRequestBuilder comment(String text) {
-        return keyed("/api/comments/tasks/" + task).with(director).content("{\"text\":\"" + text + "\",\"mentions\":[]}");
+        return keyed("/api/comments/tasks/" + task)
+                .with(director)
+                .content("{\"text\":\"" + text + "\",\"mentions\":[]}");
     }
 
     private RequestBuilder upload(String text) {

@@ -31,10 +31,14 @@ class ExactDocumentTest {
     @BeforeAll
     void read(@Autowired MockMvc mvc) throws Exception {
         JsonNode document = JsonMapper.shared()
-                .readTree(mvc.perform(get("/v3/api-docs")).andReturn().getResponse().getContentAsByteArray());
+                .readTree(mvc.perform(get("/v3/api-docs"))
+                        .andReturn()
+                        .getResponse()
+                        .getContentAsByteArray());
         schemas = document.at("/components/schemas");
-        document.path("paths").forEachEntry((path, item) -> item.forEachEntry(
-                (method, operation) -> operations.put(method.toUpperCase(Locale.ROOT) + " " + path, operation)));
+        document.path("paths")
+                .forEachEntry((path, item) -> item.forEachEntry((method, operation) ->
+                        operations.put(method.toUpperCase(Locale.ROOT) + " " + path, operation)));
         assertThat(operations).hasSizeGreaterThan(300);
     }
 
@@ -47,24 +51,38 @@ class ExactDocumentTest {
                                 .map(method -> method + " " + path.replaceAll(":[^/]+}", "}"))))
                 .toList();
 
-        assertThat(routes).isNotEmpty().filteredOn(it -> !operations.containsKey(it)).as("Add @Operation").isEmpty();
+        assertThat(routes)
+                .isNotEmpty()
+                .filteredOn(it -> !operations.containsKey(it))
+                .as("Add @Operation")
+                .isEmpty();
     }
 
     @Test
     void recordsThatShareASchemaNameHaveTheSameFields() {
         assertThat(SchemaClasses.named("TaskView")).hasSize(1);
-        assertThat(schemas.propertyNames().stream().map(SchemaClasses::named).filter(it -> it.stream().map(ExactDocumentTest::fields).distinct().count() > 1))
+        assertThat(schemas.propertyNames().stream()
+                        .map(SchemaClasses::named)
+                        .filter(it -> it.stream()
+                                        .map(ExactDocumentTest::fields)
+                                        .distinct()
+                                        .count()
+                                > 1))
                 .as("Give the newer record a @Schema(name)")
                 .isEmpty();
     }
 
     private static List<String> fields(Class<?> type) {
-        return Stream.of(type.getRecordComponents()).map(it -> it.getAnnotatedType() + " " + it.getName()).toList();
+        return Stream.of(type.getRecordComponents())
+                .map(it -> it.getAnnotatedType() + " " + it.getName())
+                .toList();
     }
 
     @Test
     void noSchemaIsEmpty() {
-        assertThat(schemas.propertyNames()).filteredOn(it -> schemas.path(it).isEmpty()).isEmpty();
+        assertThat(schemas.propertyNames())
+                .filteredOn(it -> schemas.path(it).isEmpty())
+                .isEmpty();
     }
 
     @Test
@@ -76,7 +94,9 @@ class ExactDocumentTest {
             }
         }));
 
-        assertThat(wrong).as("Add @ParameterObject, or consume multipart/form-data").isEmpty();
+        assertThat(wrong)
+                .as("Add @ParameterObject, or consume multipart/form-data")
+                .isEmpty();
         assertThat(operations.get("GET /api/projects").path("parameters").findValuesAsString("name"))
                 .contains("initiative", "stage", "status", "kind");
     }
@@ -89,12 +109,15 @@ class ExactDocumentTest {
             if (ok.isObject() && ok.path("content").isEmpty()) {
                 wrong.add(name + " has no content");
             }
-            operation.findValues("content").forEach(content -> content.forEachEntry((type, body) -> {
-                boolean fileAsJson = type.endsWith("json") && body.path("schema").has("format");
-                if (type.contains("*") || body.path("schema").isEmpty() || fileAsJson) {
-                    wrong.add(name + " " + type);
-                }
-            }));
+            operation
+                    .findValues("content")
+                    .forEach(content -> content.forEachEntry((type, body) -> {
+                        boolean fileAsJson =
+                                type.endsWith("json") && body.path("schema").has("format");
+                        if (type.contains("*") || body.path("schema").isEmpty() || fileAsJson) {
+                            wrong.add(name + " " + type);
+                        }
+                    }));
         });
 
         assertThat(wrong).isEmpty();

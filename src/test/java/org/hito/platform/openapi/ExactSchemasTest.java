@@ -18,7 +18,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 class ExactSchemasTest {
 
-    enum Size { SMALL }
+    enum Size {
+        SMALL
+    }
 
     record Owner(String name) {}
 
@@ -43,7 +45,10 @@ class ExactSchemasTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             name/type                        | "string"
             warning/type                     | "string"
             size/enum                        | ["SMALL",null]

@@ -227,7 +227,8 @@ class MeasurementFileTest {
 
         assertThat(list(read, "lines[*].outcome")).containsExactly("UNCHANGED", "UNCHANGED");
         assertThat(text.lines().skip(1)).containsExactly("", "Ventas\t2024-12-31\t8");
-        assertThat(JsonPath.<Integer>read(send(200, "/right", text, stage), "$.recorded")).isZero();
+        assertThat(JsonPath.<Integer>read(send(200, "/right", text, stage), "$.recorded"))
+                .isZero();
     }
 
     @Test

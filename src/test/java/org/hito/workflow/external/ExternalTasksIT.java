@@ -84,11 +84,15 @@ class ExternalTasksIT extends ReleaseTestBase {
         activate(asking(AMOUNT).accounting().files());
         List<Stage> stages = List.of(waiting(1_000), waiting(900_000_000), waiting(0));
 
-        ProcessBuilder node = new ProcessBuilder("node", EXAMPLE.toString()).redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder node =
+                new ProcessBuilder("node", EXAMPLE.toString()).redirectError(ProcessBuilder.Redirect.INHERIT);
         node.environment().putAll(Map.of("HITO_URL", "http://127.0.0.1:" + port, "HITO_TOKEN", token));
         Process worker = node.start();
         try {
-            List<String> log = CompletableFuture.supplyAsync(() -> worker.inputReader(StandardCharsets.UTF_8).lines().limit(4).toList())
+            List<String> log = CompletableFuture.supplyAsync(() -> worker.inputReader(StandardCharsets.UTF_8)
+                            .lines()
+                            .limit(4)
+                            .toList())
                     .get(2, TimeUnit.MINUTES);
             assertThat(stages).as("%s", log).flatMap(creation::waiting).containsExactly(NEXT, "extra0", "rejected");
         } finally {
@@ -99,9 +103,14 @@ class ExternalTasksIT extends ReleaseTestBase {
         assertThat(String.valueOf(completion(stages.get(0))))
                 .contains("CC-" + creation.initiative(stages.get(0)).reference(), account.toString());
         Stage funded = stages.get(0);
-        assertThat(read(funded, "/initiatives/" + funded.initiative() + "/history/" + completion(funded).seq()))
+        assertThat(read(
+                        funded,
+                        "/initiatives/" + funded.initiative() + "/history/"
+                                + completion(funded).seq()))
                 .contains("Un sistema externo completó", "CC-");
-        assertThat(historyCheck.of(stages.stream().map(it -> it.initiative().toString()).toList(), List.of())).isEmpty();
+        assertThat(historyCheck.of(
+                        stages.stream().map(it -> it.initiative().toString()).toList(), List.of()))
+                .isEmpty();
     }
 
     @Test
@@ -109,21 +118,25 @@ class ExternalTasksIT extends ReleaseTestBase {
         activate(asking(AMOUNT).accounting().files());
         Stage stage = waiting(7);
         List<String> logged = creation.trail(stage);
-        assertThat(fetch("'processVariables':{'round':1,'initiativeId':'" + stage.initiative() + "'}")).isEmpty();
+        assertThat(fetch("'processVariables':{'round':1,'initiativeId':'" + stage.initiative() + "'}"))
+                .isEmpty();
         assertThat(fetch("'businessKey':'other'")).isEmpty();
         assertThat(creation.trail(stage)).isEqualTo(logged);
 
-        JsonNode task = fetch("""
+        JsonNode task = fetch(
+                        """
                 'variables':['amount','round'],'processVariables':{'amount':7},'localVariables':false,'businessKey':null,
                 'processDefinitionId':null,'processDefinitionIdIn':null,'processDefinitionKey':null,'processDefinitionKeyIn':null,
                 'processDefinitionVersionTag':null,'withoutTenantId':false,'tenantIdIn':null,'includeExtensionProperties':false
-                """).get(0);
+                """)
+                .get(0);
         String id = task.path("id").asString();
         assertThat(task.path("variables")).hasToString("{\"amount\":{\"type\":\"Long\",\"value\":7,\"valueInfo\":{}}}");
         assertThat(task.path("lockExpirationTime").asString()).matches("[\\d-]{10}T[\\d:]{8}\\.\\d{3}-0500");
         assertThat(fetch()).as("locked").isEmpty();
         call(204, id + "/unlock");
-        assertThat(call(400, id + "/complete", FUNDED).path("message").asString()).contains("workerId");
+        assertThat(call(400, id + "/complete", FUNDED).path("message").asString())
+                .contains("workerId");
 
         String own = token;
         token = as.token(account, TokenScope.WORKER, "payroll");
@@ -138,9 +151,16 @@ class ExternalTasksIT extends ReleaseTestBase {
         assertThat(fetch().get(0).path("variables").propertyNames()).containsExactly("amount", "reference");
         call(400, id + "/complete");
         call(400, id + "/complete", FUNDED.replace("true", "'yes'"));
-        call(400, id + "/complete", FUNDED,
+        call(
+                400,
+                id + "/complete",
+                FUNDED,
                 "'localVariables':{'x':{'type':'Object','valueInfo':{'serializationDataFormat':'application/x-java-serialized-object'}}}");
-        call(204, id + "/complete", FUNDED, "'localVariables':{'round':{'value':9},'raw':{'type':'json','value':'{}'}}");
+        call(
+                204,
+                id + "/complete",
+                FUNDED,
+                "'localVariables':{'round':{'value':9},'raw':{'type':'json','value':'{}'}}");
         call(404, id + "/complete", FUNDED);
         assertThat(runtime.getVariables(task.path("processInstanceId").asString()))
                 .containsEntry("round", 1)
@@ -182,7 +202,8 @@ class ExternalTasksIT extends ReleaseTestBase {
         assertThat(fetch().get(0).path("errorDetails").asString()).isEqualTo("trace");
         call(204, id + "/failure", "'errorMessage':'Periodo cerrado'");
         assertThat(fetch()).isEmpty();
-        assertThat(Answer.of(mvc, 200, get("/incidents").with(as.visitor("admin")))).contains("Periodo cerrado", id + "/retry");
+        assertThat(Answer.of(mvc, 200, get("/incidents").with(as.visitor("admin"))))
+                .contains("Periodo cerrado", id + "/retry");
         Answer.of(mvc, 302, post("/incidents/" + id + "/retry").with(as.visitor("admin")));
         assertThat(incident(stage)).isEmpty();
         assertThat(fetch()).hasSize(1);
@@ -197,20 +218,26 @@ class ExternalTasksIT extends ReleaseTestBase {
     @Test
     void aProjectPassesItsNameAndWaitsWhileItsInitiativeIsOnHold() {
         String file = "bpmn/project/project-gating.bpmn";
-        String step = """
+        String step =
+                """
                 <bpmn:serviceTask id='Erp' name='Abrir cuenta' camunda:type='external' camunda:topic='erp-cost-centre'>
                   <bpmn:extensionElements><camunda:inputOutput>
                     <camunda:inputParameter name='label'>${initiativeName}: ${projectName}</camunda:inputParameter>
                   </camunda:inputOutput></bpmn:extensionElements>
                 </bpmn:serviceTask><bpmn:sequenceFlow id='Opened' sourceRef='Erp' targetRef='CallActivity_Screening'/>
                 """;
-        activateUnchecked(Map.of(file, shipped(file)
-                .replace("targetRef=\"CallActivity_Screening\"", "targetRef=\"Erp\"")
-                .replaceFirst("(?=<bpmn:callActivity)", Matcher.quoteReplacement(step))));
+        activateUnchecked(Map.of(
+                file,
+                shipped(file)
+                        .replace("targetRef=\"CallActivity_Screening\"", "targetRef=\"Erp\"")
+                        .replaceFirst("(?=<bpmn:callActivity)", Matcher.quoteReplacement(step))));
         Stage stage = creation.registered();
         var project = creation.as(stage.director(), () -> {
             var form = creation.inTransaction(() -> commands.form(ProposeProjectStart.class, stage.initiative()));
-            return commands.submit(ProposeProjectStart.class, stage.initiative(), stage.client().answer(form.schema(), form.initial()));
+            return commands.submit(
+                    ProposeProjectStart.class,
+                    stage.initiative(),
+                    stage.client().answer(form.schema(), form.initial()));
         });
         creation.workOn(stage, "decide-gate");
         assertThat(read(stage, "/projects/" + project.id())).contains("Abrir cuenta", "Sistema externo");
@@ -219,7 +246,8 @@ class ExternalTasksIT extends ReleaseTestBase {
         command(stage, "resume");
 
         JsonNode task = fetch().get(0);
-        assertThat(task.at("/variables/label/value").asString()).isEqualTo(creation.initiative(stage).name() + ": " + project.name());
+        assertThat(task.at("/variables/label/value").asString())
+                .isEqualTo(creation.initiative(stage).name() + ": " + project.name());
         call(204, task.path("id").asString() + "/complete");
         assertThat(creation.waiting(stage)).contains("screen-project");
     }
@@ -232,7 +260,10 @@ class ExternalTasksIT extends ReleaseTestBase {
     }
 
     private void revokeToken() {
-        Answer.of(mvc, 204, delete("/api/tokens/" + tokens.of(account).get(0).id()).with(as.person(account)));
+        Answer.of(
+                mvc,
+                204,
+                delete("/api/tokens/" + tokens.of(account).get(0).id()).with(as.person(account)));
     }
 
     private JsonNode fetch() {
@@ -240,34 +271,47 @@ class ExternalTasksIT extends ReleaseTestBase {
     }
 
     private JsonNode fetch(String filters) {
-        return call(200, "fetchAndLock", "'maxTasks':5,'usePriority':true,'sorting':[]",
+        return call(
+                200,
+                "fetchAndLock",
+                "'maxTasks':5,'usePriority':true,'sorting':[]",
                 "'topics':[{'topicName':'%s','lockDuration':600000,%s}]".formatted(TOPIC, filters));
     }
 
     private JsonNode call(int status, String path, String... members) {
-        String body = Stream.concat(Stream.of("'workerId':'erp'"), Stream.of(members)).collect(Collectors.joining(",", "{", "}"));
+        String body = Stream.concat(Stream.of("'workerId':'erp'"), Stream.of(members))
+                .collect(Collectors.joining(",", "{", "}"));
         var request = post("/api/engine/external-task/" + path).header("Authorization", "Bearer " + token);
         return JsonMapper.shared().readTree(Answer.of(mvc, status, request, body.replace('\'', '"')));
     }
 
     private void command(Stage stage, String name) {
-        var request = post("/api/initiatives/" + stage.initiative() + "/" + name).with(as.person(stage.director()));
+        var request =
+                post("/api/initiatives/" + stage.initiative() + "/" + name).with(as.person(stage.director()));
         Answer.of(mvc, 200, request, "{\"grounds\":\"Lo pidió la Cámara\"}");
     }
 
     private String read(Stage stage, String path) {
-        return Answer.of(mvc, 200, get(path).with(path.startsWith("/api") ? as.person(stage.director()) : as.visitor(stage.director())));
+        return Answer.of(
+                mvc,
+                200,
+                get(path).with(path.startsWith("/api") ? as.person(stage.director()) : as.visitor(stage.director())));
     }
 
     private String incident(Stage stage) {
-        return JsonMapper.shared().readTree(Answer.of(mvc, 200, get("/api/incidents").with(as.person("admin"))))
-                .findParents("reason").stream()
-                .filter(it -> it.path("initiative").asString("").equals(stage.initiative().toString()))
+        return JsonMapper.shared()
+                .readTree(Answer.of(mvc, 200, get("/api/incidents").with(as.person("admin"))))
+                .findParents("reason")
+                .stream()
+                .filter(it -> it.path("initiative")
+                        .asString("")
+                        .equals(stage.initiative().toString()))
                 .map(it -> it.path("reason").asString())
                 .collect(Collectors.joining());
     }
 
     private HistoryEntry completion(Stage stage) {
-        return history.find(AuditStream.initiative(stage.initiative()), "external-task.completed", "element", "Erp").orElseThrow();
+        return history.find(AuditStream.initiative(stage.initiative()), "external-task.completed", "element", "Erp")
+                .orElseThrow();
     }
 }

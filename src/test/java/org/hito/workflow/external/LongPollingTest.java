@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class LongPollingTest {
 
     private final LongPolling polling = new LongPolling();
-    private final Iterator<List<String>> results = List.of(List.<String>of(), List.of("task")).iterator();
+    private final Iterator<List<String>> results =
+            List.of(List.<String>of(), List.of("task")).iterator();
 
     @Test
     void returnsWhatArrivesLater() {

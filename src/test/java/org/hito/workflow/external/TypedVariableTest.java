@@ -28,7 +28,15 @@ class TypedVariableTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"Boolean,yes", "Integer,1.5", "Double,1e999999999", "Double,NaN", "Date,31/03/2027", "Object,rO0", "Json,{}"})
+    @CsvSource({
+        "Boolean,yes",
+        "Integer,1.5",
+        "Double,1e999999999",
+        "Double,NaN",
+        "Date,31/03/2027",
+        "Object,rO0",
+        "Json,{}"
+    })
     void otherValuesAreRejected(String type, String value) {
         assertThatThrownBy(() -> read(type, value)).hasMessage("problem.worker.value");
     }

@@ -85,7 +85,8 @@ public final class ChangedPhase {
 
     /** The manual's example. Without a budget it leads to {@code extra0}, and after its error to {@code rejected}. */
     public ChangedPhase accounting() {
-        String mapping = """
+        String mapping =
+                """
                 camunda:topic='erp-cost-centre'><bpmn:extensionElements><camunda:inputOutput>
                   <camunda:inputParameter name='reference'>${initiativeReference}</camunda:inputParameter>
                   <camunda:inputParameter name='amount'>${amount}</camunda:inputParameter>
@@ -94,7 +95,9 @@ public final class ChangedPhase {
                 </camunda:inputOutput></bpmn:extensionElements></bpmn:serviceTask>
                 <bpmn:boundaryEvent id='Rejection' attachedToRef='Erp'><bpmn:errorEventDefinition errorRef='NoAmount'/></bpmn:boundaryEvent>
                 """;
-        String rejected = task("Rejected", NOTES) + flow("Rejection", "UserTask_Rejected", "") + flow("UserTask_Rejected", "Join", "");
+        String rejected = task("Rejected", NOTES)
+                + flow("Rejection", "UserTask_Rejected", "")
+                + flow("UserTask_Rejected", "Join", "");
         return external()
                 .branch("exclusiveGateway", "not funded")
                 .replace("camunda:topic='erp-centre'/>", mapping + rejected)

@@ -145,7 +145,8 @@ class LogicCheckTest {
             not funded          | funded < amount or costCentre == null       |
             """)
     void the_mapping_and_errors_of_an_external_task_are_checked(String text, String replacement, String problem) {
-        assertThat(problems(asking(AMOUNT).accounting().replace(text, replacement).files()))
+        assertThat(problems(
+                        asking(AMOUNT).accounting().replace(text, replacement).files()))
                 .filteredOn(it -> !it.equals("NOTICE external-waits"))
                 .isEqualTo(problem == null ? List.of() : List.of(problem.split(", ")));
     }

@@ -51,7 +51,8 @@ class PastVersionsApi {
     @GetMapping("/api/versions")
     @Operation(
             summary = "Read a past version of a form or model, with its changes",
-            description = "Name it as an audit entry does: `key:version`. It is compared with the previous version, unless you name another.")
+            description =
+                    "Name it as an audit entry does: `key:version`. It is compared with the previous version, unless you name another.")
     VersionJson version(@RequestParam String of, @RequestParam(required = false) @Nullable Integer with) {
         Shown shown = versions.show(of, with);
         Version other = shown.other();

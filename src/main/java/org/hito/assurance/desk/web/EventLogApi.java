@@ -36,7 +36,10 @@ class EventLogApi {
     @Operation(
             summary = "Export the audit log as an OCEL 2.0 event log",
             description = "Covers one initiative or, for auditors, all streams. `from` and `to` are inclusive dates.")
-    @ApiResponse(responseCode = "200", description = "The event log", content = @Content(schema = @Schema(implementation = OcelLog.class)))
+    @ApiResponse(
+            responseCode = "200",
+            description = "The event log",
+            content = @Content(schema = @Schema(implementation = OcelLog.class)))
     void events(
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,

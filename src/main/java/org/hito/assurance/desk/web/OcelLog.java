@@ -4,9 +4,11 @@ import java.time.Instant;
 import java.util.List;
 
 /** Describes the streamed OCEL 2.0 file in the OpenAPI document. This record has no instances. */
-record OcelLog(List<OcelEvent> events, List<OcelObject> objects, List<OcelType> eventTypes, List<OcelType> objectTypes) {
+record OcelLog(
+        List<OcelEvent> events, List<OcelObject> objects, List<OcelType> eventTypes, List<OcelType> objectTypes) {
 
-    record OcelEvent(String id, String type, Instant time, List<OcelValue> attributes, List<OcelRelationship> relationships) {}
+    record OcelEvent(
+            String id, String type, Instant time, List<OcelValue> attributes, List<OcelRelationship> relationships) {}
 
     record OcelObject(String id, String type, List<OcelTimedValue> attributes, List<OcelRelationship> relationships) {}
 

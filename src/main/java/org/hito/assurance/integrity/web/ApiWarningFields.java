@@ -43,6 +43,8 @@ class ApiWarningFields implements GlobalOpenApiCustomizer {
     }
 
     private static void addField(Schema<?> schema) {
-        schema.addProperty("integrityWarning", new StringSchema().description("Present while the data are known to differ from the audit log"));
+        schema.addProperty(
+                "integrityWarning",
+                new StringSchema().description("Present while the data are known to differ from the audit log"));
     }
 }

@@ -26,7 +26,8 @@ class VerificationApi {
     @TodayOnly
     @GetMapping("/api/initiatives/{id}/history/verification")
     @Operation(
-            operationId = "history_verification", summary = "Verify the audit entries, records and process steps of an initiative",
+            operationId = "history_verification",
+            summary = "Verify the audit entries, records and process steps of an initiative",
             description = "For auditors.")
     VerdictJson initiative(@PathVariable String id) {
         return VerdictJson.of(check.initiative(Ids.ofInitiative(id), "/api/initiatives/" + id), calendar);
@@ -34,7 +35,8 @@ class VerificationApi {
 
     @GetMapping("/api/audit/verification")
     @Operation(
-            operationId = "audit_verification", summary = "Verify the hash chain of every audit stream",
+            operationId = "audit_verification",
+            summary = "Verify the hash chain of every audit stream",
             description = "For auditors. A stream with a known difference also fails.")
     List<VerdictJson> streams() {
         return check.streams().stream().map(it -> VerdictJson.of(it, calendar)).toList();
@@ -42,7 +44,8 @@ class VerificationApi {
 
     @GetMapping("/api/audit/records")
     @Operation(
-            operationId = "audit_records", summary = "Compare all records and process steps with the audit log",
+            operationId = "audit_records",
+            summary = "Compare all records and process steps with the audit log",
             description = "For auditors. Lists the differences.")
     List<Difference> records() {
         return check.records();

@@ -42,7 +42,9 @@ class RulePage {
             AfterRequest.told(rejected);
             return back.notice(messages.getMessage(rejected.messageKey(), rejected.args(), locale), "bad")
                     .with("typedRule", typed)
-                    .with("typedVersion", FormVersion.sent().map(FormVersion::toString).orElse(""))
+                    .with(
+                            "typedVersion",
+                            FormVersion.sent().map(FormVersion::toString).orElse(""))
                     .send(flash);
         }
     }

@@ -62,7 +62,10 @@ class DecisionApi {
     @Operation(
             summary = "Export decisions as CSV or PDF",
             description = "The CSV file has all matching decisions. The PDF has the newest 500.")
-    @ApiResponse(responseCode = "200", description = "The decisions in the requested format", content = {@Content(mediaType = "text/csv"), @Content(mediaType = "application/pdf")})
+    @ApiResponse(
+            responseCode = "200",
+            description = "The decisions in the requested format",
+            content = {@Content(mediaType = "text/csv"), @Content(mediaType = "application/pdf")})
     void export(
             @RequestParam(defaultValue = "csv") String format,
             @ParameterObject @ModelAttribute AskedDecisions asked,

@@ -82,7 +82,13 @@ public class RecordAttendance implements InputCommand<SessionContext, SentForm, 
 
     @Override
     public ChangeLog changes(SessionContext context) {
-        return ChangeLog.of(AuditStream.body(context.session().body()), "council.session-opened", "council.session-joined", "council.session-represented", "council.session-left").about(context.session().id());
+        return ChangeLog.of(
+                        AuditStream.body(context.session().body()),
+                        "council.session-opened",
+                        "council.session-joined",
+                        "council.session-represented",
+                        "council.session-left")
+                .about(context.session().id());
     }
 
     @Override

@@ -41,7 +41,8 @@ class DossierApi {
     @GetMapping("/api/initiatives/{id}/dossier")
     @Operation(
             summary = "Read the dossier of an initiative",
-            description = "`phase` selects one phase. `round` selects a submission; without it, those who may see work in progress get that.")
+            description =
+                    "`phase` selects one phase. `round` selects a submission; without it, those who may see work in progress get that.")
     Export export(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String phase,

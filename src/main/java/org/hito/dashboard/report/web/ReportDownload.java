@@ -64,7 +64,13 @@ class ReportDownload {
     @Operation(
             summary = "Download the portfolio report as a PDF or a workbook",
             description = "The default period is the last month.")
-    @ApiResponse(responseCode = "200", description = "The report in the requested format", content = {@Content(mediaType = "application/pdf"), @Content(mediaType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")})
+    @ApiResponse(
+            responseCode = "200",
+            description = "The report in the requested format",
+            content = {
+                @Content(mediaType = "application/pdf"),
+                @Content(mediaType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")
+            })
     ResponseEntity<byte[]> report(
             @RequestParam(defaultValue = "pdf") String format,
             @RequestParam(required = false) @Nullable String q,

@@ -167,7 +167,9 @@ class CommunityPages {
                         it.name(),
                         "CommunitySetting." + it.name(),
                         it.kind() == CommunitySetting.Kind.NUMBER ? words.of(it.value()) : it.value(),
-                        value -> it.kind() == CommunitySetting.Kind.PICTURE ? "conflict.image" : words.of(it.name(), value)))
+                        value -> it.kind() == CommunitySetting.Kind.PICTURE
+                                ? "conflict.image"
+                                : words.of(it.name(), value)))
                 .toList();
     }
 

@@ -35,7 +35,8 @@ class SettingsForm {
     static Map<String, String> changed(Map<String, String> sent) {
         Map<String, String> changed = new HashMap<>(sent);
         changed.keySet().removeIf(name -> !name.matches("[A-Z][A-Z_]*"));
-        FormVersion.sent().ifPresent(opened -> changed.entrySet().removeIf(it -> opened.had(it.getKey(), it.getValue())));
+        FormVersion.sent()
+                .ifPresent(opened -> changed.entrySet().removeIf(it -> opened.had(it.getKey(), it.getValue())));
         return changed;
     }
 
@@ -47,13 +48,15 @@ class SettingsForm {
             lock.acquire(Target.NONE);
             List<EditField> fields = saved.get();
             fields.stream()
-                    .filter(it -> changed.containsKey(it.name()) && opened.conflicts(it.name(), it.saved(), changed.get(it.name())))
+                    .filter(it -> changed.containsKey(it.name())
+                            && opened.conflicts(it.name(), it.saved(), changed.get(it.name())))
                     .findFirst()
                     .ifPresent(contested -> versions.requireCurrent(
                             opened,
                             fields,
                             MultiValueMap.fromSingleValue(changed),
-                            ChangeLog.of(AuditStream.SYSTEM, DecideSettings.CHANGED).about(contested.name()),
+                            ChangeLog.of(AuditStream.SYSTEM, DecideSettings.CHANGED)
+                                    .about(contested.name()),
                             "/community"));
         });
         decisions.decide(changed, errors);

@@ -52,7 +52,12 @@ class TableApi {
     private final ReadingTrail log;
     private final CommunityCalendar calendar;
 
-    TableApi(LiveTables tables, TableCatalogue catalogue, TableReader reader, ReadingTrail log, CommunityCalendar calendar) {
+    TableApi(
+            LiveTables tables,
+            TableCatalogue catalogue,
+            TableReader reader,
+            ReadingTrail log,
+            CommunityCalendar calendar) {
         this.tables = tables;
         this.catalogue = catalogue;
         this.reader = reader;
@@ -89,9 +94,16 @@ class TableApi {
     @GetMapping({"/api/tables/{name}.csv", "/tables/{name}.csv"})
     @ExpensiveExport(LIVE_TABLES)
     @Operation(summary = "Download a whole table as a CSV file")
-    @ApiResponse(responseCode = "200", description = "The rows that the caller may read",
+    @ApiResponse(
+            responseCode = "200",
+            description = "The rows that the caller may read",
             content = @Content(mediaType = "text/csv", schema = @Schema(type = "string", format = "binary")))
-    void csv(@PathVariable String name, @RequestParam(required = false) @Nullable String initiative, HttpServletRequest request, HttpServletResponse response) throws IOException {
+    void csv(
+            @PathVariable String name,
+            @RequestParam(required = false) @Nullable String initiative,
+            HttpServletRequest request,
+            HttpServletResponse response)
+            throws IOException {
         TableFile file = attach(name, initiativeId(initiative), "csv", request, response);
         response.setContentType("text/csv;charset=UTF-8");
         file.writeCsv(response.getOutputStream());
@@ -100,24 +112,40 @@ class TableApi {
     @GetMapping({"/api/tables/{name}.xlsx", "/tables/{name}.xlsx"})
     @ExpensiveExport(LIVE_TABLES)
     @Operation(summary = "Download a whole table as an Excel workbook")
-    @ApiResponse(responseCode = "200", description = "The rows that the caller may read",
-            content = @Content(mediaType = XlsxSheet.CONTENT_TYPE, schema = @Schema(type = "string", format = "binary")))
-    void xlsx(@PathVariable String name, @RequestParam(required = false) @Nullable String initiative, HttpServletRequest request, HttpServletResponse response) throws IOException {
+    @ApiResponse(
+            responseCode = "200",
+            description = "The rows that the caller may read",
+            content =
+                    @Content(mediaType = XlsxSheet.CONTENT_TYPE, schema = @Schema(type = "string", format = "binary")))
+    void xlsx(
+            @PathVariable String name,
+            @RequestParam(required = false) @Nullable String initiative,
+            HttpServletRequest request,
+            HttpServletResponse response)
+            throws IOException {
         TableFile file = attach(name, initiativeId(initiative), "xlsx", request, response);
         response.setContentType(XlsxSheet.CONTENT_TYPE);
         file.writeXlsx(response.getOutputStream());
     }
 
-    private TableFile attach(String name, @Nullable UUID initiative, String format, HttpServletRequest request, HttpServletResponse response) {
+    private TableFile attach(
+            String name,
+            @Nullable UUID initiative,
+            String format,
+            HttpServletRequest request,
+            HttpServletResponse response) {
         LiveTables.Declared table = tables.get(name);
-        TableFile file = new TableFile(catalogue.get(name), calendar.zone(), after -> reader.batch(table, initiative, after));
+        TableFile file =
+                new TableFile(catalogue.get(name), calendar.zone(), after -> reader.batch(table, initiative, after));
         log.exported(loggedPath(request, initiative), format);
         response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + name + "." + format + "\"");
         return file;
     }
 
     private static @Nullable UUID initiativeId(@Nullable String parameter) {
-        return Ids.filter(parameter).orElseThrow(() -> new BadInput("problem.live-table-initiative")).id();
+        return Ids.filter(parameter)
+                .orElseThrow(() -> new BadInput("problem.live-table-initiative"))
+                .id();
     }
 
     private static String loggedPath(HttpServletRequest request, @Nullable UUID initiative) {

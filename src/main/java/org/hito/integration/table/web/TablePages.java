@@ -23,9 +23,11 @@ class TablePages {
 
     @GetMapping("/tables")
     String all(Locale locale, Model model) {
-        model.addAttribute("tables", catalogue.all().stream()
-                .sorted(Comparator.comparing(TableDescription::title, Collator.getInstance(locale)))
-                .toList());
+        model.addAttribute(
+                "tables",
+                catalogue.all().stream()
+                        .sorted(Comparator.comparing(TableDescription::title, Collator.getInstance(locale)))
+                        .toList());
         return "integration/tables";
     }
 

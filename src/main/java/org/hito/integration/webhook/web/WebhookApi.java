@@ -27,7 +27,9 @@ class WebhookApi {
 
     @GetMapping
     @Operation(summary = "List the webhooks")
-    PageOf<WebhookView> list(@RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<WebhookView> list(
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(webhooks.all(), after, PageLimit.of(limit), WebhookView::id);
     }
 

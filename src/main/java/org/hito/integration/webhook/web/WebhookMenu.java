@@ -11,6 +11,7 @@ class WebhookMenu {
 
     @Bean
     MenuEntry webhooksMenuEntry() {
-        return MenuEntry.of(MenuSection.ADMINISTRATION, 47, "webhooks.title", "/webhooks").onlyFor(Role.ADMINISTRATOR);
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 47, "webhooks.title", "/webhooks")
+                .onlyFor(Role.ADMINISTRATOR);
     }
 }

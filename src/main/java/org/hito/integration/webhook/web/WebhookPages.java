@@ -46,7 +46,11 @@ class WebhookPages {
     }
 
     @GetMapping("/{id}")
-    String show(@PathVariable String id, @RequestParam @Nullable DeliveryState state, @RequestParam @Nullable String after, Model model) {
+    String show(
+            @PathVariable String id,
+            @RequestParam @Nullable DeliveryState state,
+            @RequestParam @Nullable String after,
+            Model model) {
         Webhook webhook = webhooks.get(id);
         model.addAttribute("webhook", webhooks.view(webhook));
         model.addAttribute("log", webhooks.log(webhook, state, after, PageLimit.DEFAULT));

@@ -31,7 +31,8 @@ class ActorApi {
     @GetMapping
     @Operation(
             summary = "List organisations by name",
-            description = "`q` matches words of the name or the start of the tax id. `initiative` selects the participants of that initiative.")
+            description =
+                    "`q` matches words of the name or the start of the tax id. `initiative` selects the participants of that initiative.")
     PageOf<ActorJson> list(
             @ParameterObject @ModelAttribute AskedActors asked,
             @RequestParam(required = false) @Nullable String after,

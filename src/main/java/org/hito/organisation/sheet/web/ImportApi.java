@@ -95,7 +95,8 @@ class ImportApi {
     @GetMapping("/{id}/corrections")
     @Operation(
             summary = "List the imported rows that differ from the register",
-            description = "Shows the differences by field. These rows count as invalid, because they add no organisation.")
+            description =
+                    "Shows the differences by field. These rows count as invalid, because they add no organisation.")
     PageOf<FileCorrections.Corrected> corrections(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,

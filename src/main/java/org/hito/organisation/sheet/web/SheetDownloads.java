@@ -71,7 +71,8 @@ class SheetDownloads {
     @GetMapping({"/actors/imports/{id}/to-mend.xlsx", "/api/actor-imports/{id}/to-mend.xlsx"})
     @Operation(
             summary = "Download the invalid rows of an import as a workbook",
-            description = "Invalid cells are coloured, and the last column says how to fix them. Upload the corrected workbook again.")
+            description =
+                    "Invalid cells are coloured, and the last column says how to fix them. Upload the corrected workbook again.")
     void toMend(@PathVariable String id, Locale locale, HttpServletResponse response) throws IOException {
         byte[] content = toMend.of(imports.get(Ids.of(id, "problem.actor-import-not-found")), locale);
         begun(SheetFormat.XLSX, "to-mend", response).write(content);

@@ -32,7 +32,10 @@ class ModelApi {
     @Timeless
     @GetMapping({"/api/models/{definitionId}", "/models/{definitionId}"})
     @Operation(summary = "Download a process model as BPMN XML")
-    @ApiResponse(responseCode = "200", description = "The model", content = @Content(mediaType = "application/xml", schema = @Schema(implementation = String.class)))
+    @ApiResponse(
+            responseCode = "200",
+            description = "The model",
+            content = @Content(mediaType = "application/xml", schema = @Schema(implementation = String.class)))
     ResponseEntity<String> xml(
             @PathVariable String definitionId,
             @RequestParam(required = false) @Nullable Integer version,

@@ -130,9 +130,7 @@ class TaskApi {
 
     @PostMapping("/api/tasks/{id}/complete")
     @Operation(summary = "Complete a task with the data of its form")
-    TaskCompletion complete(
-            @PathVariable String id,
-            @RequestBody SentForm sent) {
+    TaskCompletion complete(@PathVariable String id, @RequestBody SentForm sent) {
         TaskCompletion response = new TaskCompletion(true);
         Idempotency.willRespond(response);
         complete.execute(id, data(id, sent));
