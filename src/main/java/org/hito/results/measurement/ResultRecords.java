@@ -78,7 +78,7 @@ class ResultRecords implements RecordDeclaration {
                         "results.measurement-corrected",
                         "results.starting-point-frozen",
                         "results.targets-added")
-                .with(indicatorEvents())
+                .with(indicatorEvents(), measurementEvents())
                 .processes(READERS, "indicator-measurement")
                 .ownedBy("initiative")
                 .referencesOrganisation("results_firm_value.organisation")
@@ -94,7 +94,11 @@ class ResultRecords implements RecordDeclaration {
 
     private static PublishedEvents indicatorEvents() {
         return PublishedEvents.of("indicator", "/indicators/{indicator}", "indicator=id")
-                .on("defined", "results.indicator-defined")
+                .on("defined", "results.indicator-defined");
+    }
+
+    private static PublishedEvents measurementEvents() {
+        return PublishedEvents.of("indicator", "/indicators/{indicator}", "indicator=about", "measurement=id")
                 .on("measured", "results.measured", "results.measurement-corrected");
     }
 
