@@ -97,7 +97,7 @@ class MinutesRecords implements RecordDeclaration {
 
     private PublishedEvents minutesEvents() {
         return PublishedEvents.of("minutes", "/minutes/{minutes}", "minutes")
-                .on("approved", "council.minutes-approved")
+                .on("approved", MinutesTrail.APPROVED, MinutesTrail.CARRIED)
                 .on("signed", "council.minutes-closed")
                 .visibleIf("council_minutes", minutesList::searchCondition);
     }
