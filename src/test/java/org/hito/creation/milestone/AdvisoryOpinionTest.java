@@ -151,13 +151,15 @@ class AdvisoryOpinionTest {
     @Test
     void theConsultationEndsWhenTheDateHasPassed() {
         Stage stage = scene.registered();
-        scene.advisers(stage, 2);
+        UUID adviser = scene.advisers(stage, 2).get(0);
         OpinionRequest request = planned(stage);
+        String process = jdbc.sql("SELECT proc_inst_id_ FROM act_ru_task WHERE id_ = ?")
+                .param(taskOf(stage, adviser))
+                .query(String.class)
+                .single();
 
-        Job timer = management.createJobQuery().activityId("BoundaryEvent_OpinionDeadline").timers().list().stream()
-                .filter(it -> request.deadline().equals(it.getDuedate().toInstant()))
-                .reduce((earlier, later) -> later)
-                .orElseThrow();
+        Job timer = management.createJobQuery().processInstanceId(process).activityId("BoundaryEvent_OpinionDeadline").singleResult();
+        assertThat(timer.getDuedate().toInstant()).isEqualTo(request.deadline());
         management.executeJob(timer.getId());
 
         assertThat(how(request)).isEqualTo(ConsultationEnd.DEADLINE);

@@ -22,7 +22,7 @@ class KnownSettingsTest {
 
     /** A placeholder, or a string that is a whole name and does not name a meter. */
     private static final Pattern READ =
-            Pattern.compile("(?:\\$\\{|(?<!\\.builder\\()\")(hito(?:\\.[a-z0-9-]+)+)[\"}:]");
+            Pattern.compile("(?:\\$\\{|(?<!\\.builder\\(\\s{0,40})\")(hito(?:\\.[a-z0-9-]+)+)[\"}:]");
 
     /** Strings that look like settings and are none. */
     private static final Pattern OTHER = Pattern.compile("hito\\.(passkey|webhook\\.test|lock|conf|ics|jar|xlsx|zip)");
