@@ -1,5 +1,6 @@
 package org.hito.audit;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -44,6 +45,7 @@ public class TrailVerifier {
     public record Run(long from, long to, Flaw flaw) {}
 
     /** What does not fit, at which entry; its sentence is {@code audit.broken.<FLAW>}. */
+    @Schema(name = "AuditLogProblem")
     public record Problem(long seq, Flaw flaw) {}
 
     public enum Flaw {

@@ -45,7 +45,7 @@ class ReadRulesTest {
         List<String> declared =
                 types.all(Aspect.Event.class).stream().map(Aspect.Event::name).toList();
 
-        assertThat(found("src/main/resources/i18n", "(?m)^trail\\.([a-z]+\\.[a-z-]+) *="))
+        assertThat(found("src/main/resources/i18n", "(?m)^trail\\.([a-z-]+\\.[a-z-]+) *="))
                 .hasSizeGreaterThan(300)
                 .filteredOn(event -> !declared.contains(event))
                 .as("declare these events with their record type")
@@ -57,7 +57,7 @@ class ReadRulesTest {
         assertThat(types.all(Aspect.Event.class))
                 .isNotEmpty()
                 .extracting(Aspect.Event::name)
-                .isSubsetOf(found("src/main/resources/i18n", "(?m)^trail\\.([a-z]+\\.[a-z-]+) *="));
+                .isSubsetOf(found("src/main/resources/i18n", "(?m)^trail\\.([a-z-]+\\.[a-z-]+) *="));
     }
 
     @Test

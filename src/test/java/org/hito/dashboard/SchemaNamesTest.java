@@ -42,7 +42,8 @@ class SchemaNamesTest {
             }
         });
 
-        assertThat(named).hasSizeGreaterThan(100);
+        // The schema of errors is written by hand, and would replace a record of that name.
+        assertThat(named).hasSizeGreaterThan(100).doesNotContainKey("Problem");
         named.values().removeIf(it -> it.size() == 1);
         assertThat(named).isEmpty();
     }
