@@ -158,7 +158,11 @@ class AdvisoryOpinionTest {
                 .query(String.class)
                 .single();
 
-        Job timer = management.createJobQuery().processInstanceId(process).activityId("BoundaryEvent_OpinionDeadline").singleResult();
+        Job timer = management
+                .createJobQuery()
+                .processInstanceId(process)
+                .activityId("BoundaryEvent_OpinionDeadline")
+                .singleResult();
         assertThat(timer.getDuedate().toInstant()).isEqualTo(request.deadline());
         management.executeJob(timer.getId());
 
