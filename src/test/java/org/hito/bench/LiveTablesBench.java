@@ -115,8 +115,15 @@ class LiveTablesBench {
         return http.send(request, BodyHandlers.ofInputStream()).body();
     }
 
+    /** The lowest of several readings, because the JVM may skip a collection while the server is compressing. */
     private static long liveHeap() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / MEGABYTE;
+        long lowest = Long.MAX_VALUE;
+        for (int reading = 0; reading < 4; reading++) {
+            System.gc();
+            lowest = Math.min(
+                    lowest,
+                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+        }
+        return lowest / MEGABYTE;
     }
 }
