@@ -14,4 +14,7 @@ SELECT x.id_ AS id, x.proc_def_id_ AS definition, x.act_id_ AS element, e.busine
 FROM act_ru_ext_task x JOIN act_ru_execution e ON e.id_ = x.proc_inst_id_
 WHERE x.create_time_ AT TIME ZONE 'UTC' <= coalesce(nullif(current_setting('hito.at', true), ''), 'infinity')::timestamptz;
 
+REVOKE ALL ON engine_external_task_view FROM "${appRole}";
+GRANT SELECT ON engine_external_task_view TO "${appRole}";
+
 SELECT keep_past_views();
