@@ -1,5 +1,6 @@
 package org.hito.demo;
 
+import java.util.TreeMap;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -33,6 +34,8 @@ class DemoSeeding implements ApplicationRunner {
     private final DemoGroups groups;
     private final DemoProjects projects;
     private final DemoPublication publication;
+    private final Map<String, DemoFeature> features;
+    private final DemoActs acts;
     private final MovableClock clock;
     private final ZoneId zone;
 
@@ -50,6 +53,8 @@ class DemoSeeding implements ApplicationRunner {
             DemoGroups groups,
             DemoProjects projects,
             DemoPublication publication,
+            Map<String, DemoFeature> features,
+            DemoActs acts,
             MovableClock clock,
             @Value("${hito.zone}") ZoneId zone) {
         this.texts = texts;
@@ -65,6 +70,8 @@ class DemoSeeding implements ApplicationRunner {
         this.groups = groups;
         this.projects = projects;
         this.publication = publication;
+        this.features = new TreeMap<>(features);
+        this.acts = acts;
         this.clock = clock;
         this.zone = zone;
     }
@@ -102,6 +109,7 @@ class DemoSeeding implements ApplicationRunner {
                 .forEach(it -> ways.put("projects:" + it.proposal().path("name").asString(), projects.of(it)));
         ways.put("projects:publication", publication.of(story.telling()));
         ways.put("session:advice", advice.of(story.advice()));
+        features.forEach((name, feature) -> ways.put("projects:" + name, new DatedActs(acts, feature.acts(today))));
         return ways;
     }
 }

@@ -45,7 +45,12 @@ class DemoTexts {
      * on a year that year goes on, so that there are two closed ones on any day.
      */
     Story story(LocalDate today) {
-        return json.treeToValue(dated(json.readTree(text("demo/community.json")), today), Story.class);
+        return read("community.json", today, Story.class);
+    }
+
+    /** Reads a file of the folder {@code demo} and resolves its relative dates as in the {@link #story}. */
+    <T> T read(String file, LocalDate today, Class<T> type) {
+        return json.treeToValue(dated(json.readTree(text("demo/" + file)), today), type);
     }
 
     private JsonNode dated(JsonNode node, LocalDate today) {
