@@ -19,7 +19,7 @@ import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 
 /** The fields of a simple record. The same list writes the audit entry and builds the comparison with the table. */
-record AuditedFields<T>(@Nullable Function<T, UUID> initiative, List<Field<T>> fields, Map<String, String> keys) {
+record AuditedFields<T>(@Nullable Function<T, AuditStream> stream, List<Field<T>> fields, Map<String, String> keys) {
 
     /** The comparison and the query give these names a meaning of their own. */
     private static final Set<String> RESERVED =
@@ -35,8 +35,8 @@ record AuditedFields<T>(@Nullable Function<T, UUID> initiative, List<Field<T>> f
             @Nullable Function<T, ? extends @Nullable Object> value,
             boolean identifies) {}
 
-    static <T> AuditedFields<T> of(Function<T, UUID> initiative) {
-        return new AuditedFields<>(initiative, List.of(), Map.of());
+    static <T> AuditedFields<T> of(Function<T, AuditStream> stream) {
+        return new AuditedFields<>(stream, List.of(), Map.of());
     }
 
     static <T> AuditedFields<T> none() {
@@ -66,7 +66,7 @@ record AuditedFields<T>(@Nullable Function<T, UUID> initiative, List<Field<T>> f
     AuditedFields<T> loggedAs(String name, String key) {
         Map<String, String> more = new HashMap<>(keys);
         more.put(name, key);
-        return new AuditedFields<>(initiative, fields, Map.copyOf(more));
+        return new AuditedFields<>(stream, fields, Map.copyOf(more));
     }
 
     private AuditedFields<T> with(Field<T> field) {
@@ -74,7 +74,7 @@ record AuditedFields<T>(@Nullable Function<T, UUID> initiative, List<Field<T>> f
             throw new IllegalArgumentException("The field " + field.name + " is declared twice");
         }
         return new AuditedFields<>(
-                initiative, Stream.concat(fields.stream(), Stream.of(field)).toList(), keys);
+                stream, Stream.concat(fields.stream(), Stream.of(field)).toList(), keys);
     }
 
     private static String allowed(String name) {
@@ -101,9 +101,9 @@ record AuditedFields<T>(@Nullable Function<T, UUID> initiative, List<Field<T>> f
     }
 
     TrailEntry entry(String event, T record) {
-        UUID owner = Objects.requireNonNull(initiative, "Only a simple record type writes entries")
+        AuditStream owner = Objects.requireNonNull(stream, "Only a simple record type writes entries")
                 .apply(record);
-        TrailEntry entry = TrailEntry.of(AuditStream.initiative(owner), event);
+        TrailEntry entry = TrailEntry.of(owner, event);
         for (Field<T> field : fields) {
             Function<T, ? extends @Nullable Object> value = field.value;
             if (value != null) {
@@ -129,8 +129,8 @@ record AuditedFields<T>(@Nullable Function<T, UUID> initiative, List<Field<T>> f
                 columns.stream().filter(Field::identifies).map(Field::name).toList();
         List<String> compared =
                 columns.stream().filter(it -> !it.identifies).map(Field::name).toList();
-        String query = "SELECT id, initiative, %s FROM %s"
-                .formatted(columns.stream().map(Field::select).collect(Collectors.joining(", ")), type.table());
+        String query = "SELECT %s, %s FROM %s"
+                .formatted(type.hasInitiative() ? "id, initiative" : "id", columns.stream().map(Field::select).collect(Collectors.joining(", ")), type.table());
         return new Comparison(
                         type.name(),
                         Set.copyOf(type.eventNames()),

@@ -60,7 +60,12 @@ public class LiveTables {
 
     private LiveTable derive(String name, RecordType<?> type) {
         String page = type.shownAt().replace("{id}", "{it." + type.pageColumn() + "}");
-        LiveTable table = LiveTable.of(name, type.table() + " it", page).initiative("it.initiative");
+        LiveTable table = LiveTable.of(name, type.table() + " it", page);
+        if (type.hasInitiative()) {
+            table.initiative("it.initiative");
+        } else {
+            table.filteredBy("true").visibleIf(scope -> String.valueOf(type.readRule() == ReadRule.READERS));
+        }
         for (StoredColumn column : storedColumns(type.table())) {
             type.fields().fieldOf(column.name()).ifPresent(field -> add(table, column, field));
         }

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Difference;
 import org.hito.audit.HistoryEntry;
@@ -62,8 +63,16 @@ public final class RecordType<T> {
      * @param name unique and permanent; its label is {@code audit.record.<name>}
      */
     public static <T> RecordType<T> simple(String name, String table, Function<T, UUID> initiative) {
-        return new RecordType<>(name, table, List.of(new Table(table)), AuditedFields.of(initiative))
-                .ownedBy("initiative");
+        AuditedFields<T> fields = AuditedFields.of(initiative.andThen(AuditStream::initiative));
+        return new RecordType<>(name, table, List.of(new Table(table)), fields).ownedBy("initiative");
+    }
+
+    /**
+     * A simple record that belongs to no initiative. Its table has no such column, and its entries go to the system log. It needs a
+     * {@link #page}. With {@link ReadRule#READERS}, every user may read its live table.
+     */
+    public static <T> RecordType<T> communityWide(String name, String table) {
+        return new RecordType<>(name, table, List.of(new Table(table)), AuditedFields.of(it -> AuditStream.SYSTEM));
     }
 
     /** A record whose audit entries and {@link #comparedBy comparisons} are written by hand. */
@@ -347,6 +356,10 @@ public final class RecordType<T> {
 
     public <A extends Aspect> Optional<A> first(Class<A> kind) {
         return all(kind).stream().findFirst();
+    }
+
+    boolean hasInitiative() {
+        return first(Owner.class).isPresent();
     }
 
     AuditedFields<T> fields() {
