@@ -2,6 +2,7 @@ package org.hito.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.MemoryType;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
@@ -115,15 +116,13 @@ class LiveTablesBench {
         return http.send(request, BodyHandlers.ofInputStream()).body();
     }
 
-    /** The lowest of several readings, because the JVM may skip a collection while the server is compressing. */
+    /** Reads the usage at the end of the collection, because the server goes on allocating right after it. */
     private static long liveHeap() {
-        long lowest = Long.MAX_VALUE;
-        for (int reading = 0; reading < 4; reading++) {
-            System.gc();
-            lowest = Math.min(
-                    lowest,
-                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
-        }
-        return lowest / MEGABYTE;
+        System.gc();
+        long bytes = ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getType() == MemoryType.HEAP)
+                .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+                .sum();
+        return bytes / MEGABYTE;
     }
 }
