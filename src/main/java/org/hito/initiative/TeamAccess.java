@@ -55,6 +55,13 @@ public class TeamAccess {
         return permission(initiative.id(), initiative::status);
     }
 
+    /** Clerical work is open to the whole team, including the secretary, unless the initiative is on hold or closed. */
+    public Permission memberPermission(UUID initiative) {
+        return team.has(initiative, people.current().id())
+                ? initiatives.status(initiative).work()
+                : Permission.granted().unless(true, () -> new NotAllowed("problem.team-members-only"));
+    }
+
     private boolean runs(UUID initiative) {
         return team.membershipsOf(people.current().id(), List.of(initiative)).stream()
                 .anyMatch(it -> it.role() != TeamRole.SECRETARY);
