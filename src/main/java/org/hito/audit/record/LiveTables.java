@@ -64,7 +64,7 @@ public class LiveTables {
         if (type.hasInitiative()) {
             table.initiative("it.initiative");
         } else {
-            table.filteredBy("true").visibleIf(scope -> String.valueOf(type.readRule() == ReadRule.READERS));
+            table.filteredBy("false").visibleIf(scope -> String.valueOf(type.readRule() == ReadRule.READERS));
         }
         for (StoredColumn column : storedColumns(type.table())) {
             type.fields().fieldOf(column.name()).ifPresent(field -> add(table, column, field));
