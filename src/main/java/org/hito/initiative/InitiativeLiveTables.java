@@ -26,7 +26,7 @@ public final class InitiativeLiveTables {
                 .filteredBy("it.id = :initiative")
                 .text("reference", "it.reference")
                 .text("name", "it.name")
-                .code("status", "i.status", "status")
+                .code("status", "i.status", "status", InitiativeStatus.values())
                 .code("phase", "i.phase", "Phase")
                 .person("director", "i.director")
                 .text("economicActivity", "i.economic_activity")
@@ -50,7 +50,7 @@ public final class InitiativeLiveTables {
                 .initiative("it.initiative")
                 .integer("number", "it.position + 1")
                 .code("phase", "it.phase", "Phase")
-                .code("status", "it.status", "status")
+                .code("status", "it.status", "status", MilestoneStatus.values())
                 .integer("submissions", "it.round")
                 .date(
                         "firstPlanned",

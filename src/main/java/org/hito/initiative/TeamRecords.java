@@ -11,6 +11,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
@@ -36,6 +37,12 @@ class TeamRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("team", "initiative_member")
+                .liveTable(LiveTable.of("team-members", "initiative_member it", "/initiatives/{it.initiative}/direction")
+                        .keyedByText("concat(it.initiative, '-', it.person, '-', it.role)")
+                        .initiative("it.initiative")
+                        .person("person", "it.person")
+                        .code("role", "it.role", "Role", TeamRole.values())
+                        .time("since", "it.since"))
                 .readableBy(READERS)
                 .events(
                         "initiative.stand-in-named",

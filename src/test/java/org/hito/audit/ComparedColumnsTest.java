@@ -27,6 +27,8 @@ class ComparedColumnsTest {
     /** Compared, too; the demonstration has none of them, or not all, that could be changed for a trial. */
     private static final String WITHOUT_TRIAL =
             """
+            assessment_gap | scheme item todo
+            assessment_questionnaire | scheme title title_en content withdrawn
             business_answer | need project encounter
             business_market_step | organisation person
             contribution_movement | contribution kind told_by

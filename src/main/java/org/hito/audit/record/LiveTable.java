@@ -1,8 +1,11 @@
 package org.hito.audit.record;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -26,11 +29,16 @@ public final class LiveTable implements Aspect {
     /** A table whose columns are the audited fields of a simple record. */
     record OfAuditedFields(String name) implements Aspect {}
 
+    /** @param values of a column with constants; empty if they are all those that have a text below the prefix */
+    public record Codes(String labelPrefix, List<String> values) {}
+
     private final String name;
     private final String from;
     private final String path;
     private final List<LiveColumn> columns = new ArrayList<>();
+    private final Map<String, Codes> codes = new HashMap<>();
     private @Nullable String textKey;
+    private String files = "NULL";
     private String condition = "true";
     private String initiative = "it.initiative";
     private @Nullable String initiativeFilter;
@@ -80,6 +88,12 @@ public final class LiveTable implements Aspect {
         return this;
     }
 
+    /** Any text or array with the ids of the row's documents. It is no column; evidence folders include these files. */
+    public LiveTable files(String sql) {
+        files = sql;
+        return this;
+    }
+
     // Columns
 
     public LiveTable text(String column, String sql) {
@@ -117,13 +131,18 @@ public final class LiveTable implements Aspect {
     }
 
     /** A constant and its {@link #labelled label}. */
-    public LiveTable code(String column, String sql, String labelPrefix) {
-        return text(column, sql).labelled(labelPrefix);
+    public LiveTable code(String column, String sql, String labelPrefix, Enum<?>... values) {
+        return text(column, sql).labelled(labelPrefix, values);
     }
 
-    /** Adds {@code <column>Label} for the last column, with the text {@code <prefix>.<value>}. */
-    public LiveTable labelled(String prefix) {
+    /**
+     * Adds {@code <column>Label} for the last column, with the text {@code <prefix>.<value>}.
+     *
+     * @param values needed only if other constants share the prefix
+     */
+    public LiveTable labelled(String prefix, Enum<?>... values) {
         String code = columns.get(columns.size() - 1).name();
+        codes.put(code, new Codes(prefix, Stream.of(values).map(Enum::name).toList()));
         return add(new LiveColumn(
                 code + "Label",
                 Type.TEXT,
@@ -214,6 +233,14 @@ public final class LiveTable implements Aspect {
 
     public List<LiveColumn> columns() {
         return List.copyOf(columns);
+    }
+
+    public Optional<Codes> codesOf(String column) {
+        return Optional.ofNullable(codes.get(column));
+    }
+
+    public String filesColumn() {
+        return files;
     }
 
     public String key() {

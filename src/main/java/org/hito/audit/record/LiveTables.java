@@ -79,6 +79,9 @@ public class LiveTables {
         String sql = "it." + column.name();
         MessageSourceResolvable description =
                 table.description(name, "entry.data." + field, "entry.technical." + field);
+        if (column.type().equals("_text")) {
+            table.files("concat(%s, %s)".formatted(table.filesColumn(), sql));
+        }
         if (column.target() == null) {
             table.column(name, type(column), description, sql);
         } else {

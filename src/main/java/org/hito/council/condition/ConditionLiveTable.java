@@ -13,12 +13,13 @@ final class ConditionLiveTable {
                         "council_condition it JOIN council_item i ON i.id = it.item",
                         "/conditions/{it.id}")
                 .visibleIf(conditions::searchCondition)
+                .files("it.evidence")
                 .initiative("i.initiative")
                 .reference("body", "i.body", "(SELECT name FROM council_body WHERE id = i.body)")
                 .reference("decision", "it.round", "i.title")
                 .text("text", "it.text")
                 .person("owner", "it.owner")
-                .code("status", "it.status", "status")
+                .code("status", "it.status", "status", ConditionStatus.values())
                 .date("due", "it.due")
                 .flag(
                         "late",

@@ -12,6 +12,7 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
@@ -53,6 +54,12 @@ class EncounterRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("encounter", "encounter")
+                .liveTable(LiveTable.of("encounters", "encounter it", "/encounters/{it.id}")
+                        .initiative("it.initiative")
+                        .text("name", "it.name")
+                        .code("kind", "it.kind", "EncounterKind")
+                        .code("status", "it.status", "status", EncounterStatus.values())
+                        .date("date", "it.first_day"))
                 .searchable(Searchable.of("event", "encounter it", "it.name", "/encounters/{it.id}")
                         .matching("it.name || ' ' || it.place")
                         .noting("it.place")

@@ -3,6 +3,7 @@ package org.hito.firms.network;
 import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
+import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -27,6 +28,13 @@ class FirmNetworkRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("network", "business_network")
+                .liveTable(LiveTable.of("network-activities", "business_network_event it JOIN business_network n ON n.id = it.network", "/networks/{n.id}")
+                        .files("it.evidence")
+                        .initiative("n.initiative")
+                        .reference("network", "n.id", "n.name")
+                        .code("kind", "it.kind", "NetworkEventKind")
+                        .text("text", "it.words")
+                        .date("date", "it.day"))
                 .searchable(Searchable.of("network", "business_network it", "it.name", "/networks/{it.id}"))
                 .parts(
                         "business_network_member",

@@ -4,10 +4,12 @@ import java.net.URL;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -21,6 +23,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.UserScope;
+import org.hito.integration.table.CitedRow;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
@@ -87,7 +90,7 @@ public class TableReader {
         LiveTable table = declared.table();
         List<LiveColumn> columns = table.columns();
         Cursor cursor = Cursor.parse(after, 1);
-        UserScope scope = new UserScope(jdbc, access, people.current().has(Role.AUDITOR));
+        UserScope scope = scope();
         String sql = "SELECT %s, %s FROM %s WHERE (%s) AND (%s) AND (%s) AND %s ORDER BY %s LIMIT %s"
                 .formatted(
                         selectList(columns),
@@ -99,16 +102,63 @@ public class TableReader {
                         cursor == null ? "true" : table.key() + " > " + scope.parameter(key(table, cursor)),
                         table.key(),
                         limit + 1);
-        var query = scope.applyTo(access.bind(jdbc.sql(sql)))
-                .param("initiative", initiative)
-                .param("today", calendar.today())
-                .param("zone", calendar.zone().getId())
-                .query((row, n) -> selected(row, columns));
+        var query = statement(sql, scope, initiative).query((row, n) -> selected(row, columns));
         List<Map<String, @Nullable Object>> rows = cursor == null ? query.list() : inIndexOrder(query);
         PageOf<Map<String, @Nullable Object>> page = PageOf.cut(rows, limit, it -> Cursor.of(RowBatch.id(it)));
         new RowBatch(page.items(), texts).compute(columns);
         addLinksAndWarnings(page.items());
         return page;
+    }
+
+    /**
+     * The rows of one initiative, for a calculation that needs all of them.
+     *
+     * @return empty if the read rule hides any of the rows from the current user
+     */
+    public Optional<List<CitedRow>> allOrNone(LiveTables.Declared declared, UUID initiative, int limit) {
+        record ScopeOfRequest() {}
+        LiveTable table = declared.table();
+        List<LiveColumn> columns = table.columns();
+        UserScope scope = ReadOnce.read(new ScopeOfRequest(), this::scope);
+        String sql = "SELECT %s, %s AS row_page, concat(%s) AS row_files, (%s) AS row_visible FROM %s WHERE (%s) AND (%s) LIMIT %s"
+                .formatted(
+                        selectList(columns),
+                        table.path(),
+                        table.filesColumn(),
+                        scope.condition(table.visibility(), declared.rule(), table.initiativeColumn()),
+                        table.from(),
+                        table.condition(),
+                        table.initiativeFilter(),
+                        limit);
+        List<CitedRow> rows = new ArrayList<>();
+        boolean allVisible = statement(sql, scope, initiative).query(result -> {
+            while (result.next()) {
+                if (!result.getBoolean("row_visible")) {
+                    return false;
+                }
+                rows.add(new CitedRow(
+                        selected(result, columns), result.getString("row_page"), result.getString("row_files")));
+            }
+            return true;
+        });
+        if (!allVisible) {
+            return Optional.empty();
+        }
+        List<Map<String, @Nullable Object>> values = rows.stream().map(CitedRow::values).toList();
+        new RowBatch(values, texts).compute(columns);
+        addLinksAndWarnings(values);
+        return Optional.of(rows);
+    }
+
+    private UserScope scope() {
+        return new UserScope(jdbc, access, people.current().has(Role.AUDITOR));
+    }
+
+    private JdbcClient.StatementSpec statement(String sql, UserScope scope, @Nullable UUID initiative) {
+        return scope.applyTo(access.bind(jdbc.sql(sql)))
+                .param("initiative", initiative)
+                .param("today", calendar.today())
+                .param("zone", calendar.zone().getId());
     }
 
     /**

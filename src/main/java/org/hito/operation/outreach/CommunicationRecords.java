@@ -8,6 +8,7 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
+import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -30,6 +31,14 @@ class CommunicationRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("communication", "operation_communication")
+                .liveTable(LiveTable.of("communications", "operation_communication it", "/initiatives/{it.initiative}/communications")
+                        .files("it.material")
+                        .initiative("it.initiative")
+                        .text("text", "it.told")
+                        .code("audience", "it.audience", "Audience", PublicAudience.values())
+                        .flag("press", "it.audience = 'ECONOMIC_PRESS' OR it.means && ARRAY['PRESS', 'INTERVIEWS']")
+                        .date("date", "it.on_day")
+                        .integer("reach", "it.reach"))
                 .readableBy(READERS)
                 .searchable(Searchable.of(
                                 "communication",

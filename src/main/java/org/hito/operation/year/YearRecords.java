@@ -12,6 +12,7 @@ import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.HistoryEntry;
 import org.hito.audit.record.EntryLinks.Link;
+import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -46,6 +47,13 @@ class YearRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("operation-year", "operation_year")
+                .liveTable(LiveTable.of("annual-plans", "operation_year it", "/initiatives/{it.initiative}/years/{it.year}")
+                        .visibleIf(scope -> seesYear(scope, "it.initiative"))
+                        .initiative("it.initiative")
+                        .integer("year", "it.year")
+                        .code("status", "it.status", "status", YearStatus.values())
+                        .time("approvedAt", "it.approved_at")
+                        .time("closedAt", "it.closed_at"))
                 .liveTable(ActionLiveTable.of())
                 .searchable(Searchable.of(
                                 "action",
@@ -87,11 +95,15 @@ class YearRecords implements RecordDeclaration {
 
     /** The SQL condition that the user may read the year {@code y}. */
     static String seesYear(SearchScope scope) {
+        return seesYear(scope, "y.initiative");
+    }
+
+    private static String seesYear(SearchScope scope, String initiative) {
         return "%s AND (%s OR NOT %s)"
                 .formatted(
-                        scope.sees("y.initiative"),
-                        scope.worksIn("y.initiative"),
-                        ReaderScope.recusedFromLatest("y.initiative"));
+                        scope.sees(initiative),
+                        scope.worksIn(initiative),
+                        ReaderScope.recusedFromLatest(initiative));
     }
 
     private static List<Link> links(HistoryEntry entry) {

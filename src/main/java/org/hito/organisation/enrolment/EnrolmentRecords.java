@@ -78,13 +78,15 @@ class EnrolmentRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("enrolment", "enrolment")
-                .liveTable(LiveTable.of("enrolments", "enrolment it", "/enrolments/{it.id}")
+                .liveTable(LiveTable.of("enrolments", "enrolment it JOIN organisation o ON o.id = it.organisation", "/enrolments/{it.id}")
                         .initiative("it.initiative")
                         .organisation("it.organisation")
                         .code("chainLink", "it.chain_link", "ChainLink")
-                        .code("status", "it.status", "status")
+                        .code("status", "it.status", "status", EnrolmentStatus.values())
                         .time("requestedAt", "it.requested_at")
-                        .time("decidedAt", "it.decided_at"))
+                        .time("decidedAt", "it.decided_at")
+                        .code("size", "o.size", "FirmSize")
+                        .text("municipality", "o.municipality"))
                 .readableBy(READERS)
                 .notSearchable("It has no name; the search finds the firm, whose page lists its enrolments")
                 .events(

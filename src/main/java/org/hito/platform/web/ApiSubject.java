@@ -18,6 +18,7 @@ public enum ApiSubject {
     PROJECTS("Projects", "Projects, their expenses and working groups."),
     FUNDING("Funding", "Contributions, receipts and the expenses paid from them."),
     RESULTS("Indicators", "Indicators, baselines, targets, measurements and evaluation."),
+    ASSESSMENTS("Assessments", "Questionnaires of labels and funders, answered from the records."),
     ORGANISATIONS("Organisations", "The register of organisations (actors), their contacts and enrolments."),
     FIRMS("Firms", "Needs, services, charges, business encounters and networks of firms."),
     PUBLICATION("Publication", "Public pages of initiatives, and other communities."),

@@ -3,8 +3,10 @@ package org.hito.project.group;
 import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
+import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
 import org.hito.project.register.ProjectAccess;
 import org.springframework.stereotype.Component;
@@ -22,17 +24,27 @@ class GroupRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("group", "project_group")
+                .liveTable(LiveTable.of("working-groups", "project_group it", "/groups/{it.id}")
+                        .visibleIf(GroupRecords::seesGroup)
+                        .initiative("it.initiative")
+                        .text("name", "it.theme")
+                        .integer("members", "(SELECT count(*) FROM project_group_member m WHERE m.working_group = it.id)")
+                        .flag("active", "it.closed_at IS NULL")
+                        .time("formedAt", "it.formed_at"))
                 .readableBy(READERS)
                 .searchable(
                         Searchable.of("group", "project_group it", "it.theme", "/groups/{it.id}")
-                                .visibleIf(
-                                        scope -> scope.worksIn("it.initiative")
-                                                + " OR it.id IN (SELECT working_group FROM project_group_member WHERE person = :person)"))
+                                .visibleIf(GroupRecords::seesGroup))
                 .events("project.group-changed", "project.group-closed", "project.group-formed")
                 .ownedBy("initiative")
                 .page("/groups/{id}")
                 .listedOn("/initiatives/{id}/groups")
                 .titledBy("theme")
                 .linkedBy("group", 150, access::group));
+    }
+
+    private static String seesGroup(SearchScope scope) {
+        return scope.worksIn("it.initiative")
+                + " OR it.id IN (SELECT working_group FROM project_group_member WHERE person = :person)";
     }
 }

@@ -10,6 +10,7 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
@@ -43,6 +44,12 @@ class VersionRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("publication", "publication_version")
+                .liveTable(LiveTable.of("public-pages", "publication_version it", "/initiatives/{it.initiative}/publications/{it.number}")
+                        .visibleIf(scope -> scope.worksIn("it.initiative"))
+                        .initiative("it.initiative")
+                        .integer("number", "it.number")
+                        .code("status", "it.status", "status", VersionStatus.values())
+                        .time("decidedAt", "it.decided_at"))
                 .readableBy(READERS)
                 .notSearchable("A version has no name, and repeats data of its initiative")
                 .events(

@@ -19,6 +19,7 @@ final class MeasurementLiveTable {
                          ORDER BY m.recorded_at DESC, m.id DESC LIMIT 1)
                           AND NOT EXISTS (SELECT 1 FROM results_measurement m WHERE m.corrects = it.id)
                         """)
+                .files("it.evidence")
                 .initiative("i.initiative")
                 .reference("indicator", "i.id", "i.name")
                 .integer("series", "it.series")

@@ -71,7 +71,7 @@ class IndicatorLiveTable implements RecordDeclaration {
                         it -> it.last() == null ? null : it.last().on())
                 .computed("expected", Type.DECIMAL, read, ReadIndicator::expected)
                 .computed("reading", Type.TEXT, read, ReadIndicator::reading)
-                .labelled("status")
+                .labelled("status", Reading.values())
                 .computed("due", Type.DATE, read, ReadIndicator::due);
     }
 

@@ -1,0 +1,24 @@
+/** Answers the questionnaire of a label or a funder from the live tables, so it depends on no domain module. */
+@ApplicationModule(
+        allowedDependencies = {
+            "audit",
+            "audit :: *",
+            "command",
+            "dashboard",
+            "document",
+            "identity",
+            "initiative",
+            "integration :: *",
+            "platform",
+            "workflow :: *"
+        })
+@Tables(owned = {"assessment_*"})
+@ApiTag(ApiSubject.ASSESSMENTS)
+@NullMarked
+package org.hito.assessment;
+
+import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;
