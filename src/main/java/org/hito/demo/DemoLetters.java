@@ -1,0 +1,44 @@
+package org.hito.demo;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.demo.DatedActs.Act;
+import org.hito.operation.correspondence.FileLetter;
+import org.hito.workflow.task.FormCommands;
+import org.springframework.context.annotation.Profile;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The secretary files a few letters. */
+@Component
+@Profile("demo")
+class DemoLetters implements DemoFeature {
+
+    record Sample(String initiative, List<ObjectNode> letters) {}
+
+    private final DemoTexts texts;
+    private final DemoActs acts;
+    private final DemoInitiatives initiatives;
+    private final FormCommands commands;
+
+    DemoLetters(DemoTexts texts, DemoActs acts, DemoInitiatives initiatives, FormCommands commands) {
+        this.texts = texts;
+        this.acts = acts;
+        this.initiatives = initiatives;
+        this.commands = commands;
+    }
+
+    @Override
+    public List<Act> acts(LocalDate today) {
+        Sample sample = texts.read("letters.json", today, Sample.class);
+        return sample.letters().stream()
+                .map(it -> new Act("secretary", LocalDate.parse(it.path("day").asString()), () -> file(initiatives.named(sample.initiative()), it)))
+                .toList();
+    }
+
+    private void file(UUID initiative, ObjectNode letter) {
+        String form = commands.form(FileLetter.class, initiative).reference();
+        commands.submit(FileLetter.class, initiative, (ObjectNode) acts.withEvidence(letter, initiative, form));
+    }
+}

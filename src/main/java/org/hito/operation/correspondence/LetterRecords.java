@@ -1,0 +1,42 @@
+package org.hito.operation.correspondence;
+
+import java.util.List;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
+import org.springframework.stereotype.Component;
+
+/** Declares letters. */
+@Component
+class LetterRecords implements RecordDeclaration {
+
+    static final String FILED = "operation.letter-filed";
+    static final String CORRECTED = "operation.letter-corrected";
+    static final String ANNULLED = "operation.letter-annulled";
+    static final String TEXT = "it.number || ' ' || it.party || ' ' || it.subject";
+
+    static final RecordType<FiledLetter> TYPE = RecordType.simple("letter", "operation_letter", FiledLetter::initiative)
+            .readableBy(ReadRule.TEAM)
+            .page("/letters/{id}")
+            .listedOn("/initiatives/{id}/letters")
+            .titledBy("number")
+            .searchable(Searchable.of("letter", "operation_letter it", "it.subject", "/letters/{it.id}")
+                    .matching(TEXT).noting("it.number || ' · ' || it.party").dated("it.day"))
+            .liveTable("letters")
+            .events(FILED, CORRECTED, ANNULLED)
+            .identifiedBy("letter", FiledLetter::id)
+            .audited("letterDirection", "direction", FiledLetter::direction)
+            .audited("letterNumber", "number", FiledLetter::number)
+            .audited("day", "day", FiledLetter::day)
+            .audited("letterParty", "party", FiledLetter::party)
+            .audited("letterSubject", "subject", FiledLetter::subject)
+            .auditedFiles("documents", "files", FiledLetter::files)
+            .audited("letterAnnulled", "annulled", FiledLetter::annulled)
+            .recordedBy("person");
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(TYPE);
+    }
+}
