@@ -117,7 +117,7 @@ public class TrailSentences {
 
     /** What these are about is nothing to whoever does not see the project of which they tell. */
     private static final List<String> OF_PROJECTS =
-            List.of("project.", "actor.contribution-", "council.opinion", "council.consultation-");
+            List.of("project.", "actor.contribution-", "council.opinion", "council.consultation-", "operation.goal-");
 
     private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z_]+");
     private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");

@@ -36,6 +36,8 @@ class ComparedColumnsTest {
             inbox_group | key name members deleted
             inbox_todo | title details assignee due done created_by
             inbox_waiver | element step grounds at
+            operation_goal | code title source reference retired
+            operation_goal_link | goal subject active
             engine_migration | process source version at
             council_agreed_task | minutes body point ordinal text person name asked due agreed_at status told settled_by settled_at
             council_ballot | withdrawn_at chosen

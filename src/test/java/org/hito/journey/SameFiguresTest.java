@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
+import org.hito.dashboard.status.Level;
 import org.hito.testing.As;
 import org.hito.testing.WholeDemonstration;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,6 +110,7 @@ class SameFiguresTest {
             }
         }
 
+        assertGoals(reader, portfolio, workbook, pdf, reports);
         assertThat(totals.get("COP").values()).hasSameSizeAs(FIELDS).doesNotContain(BigDecimal.ZERO);
         for (var total : totals.entrySet()) {
             assertShown(reports, total.getKey(), total.getValue());
@@ -143,6 +145,31 @@ class SameFiguresTest {
                 .contains("Abrir el laboratorio", text("report.action.OVERDUE"))
                 .contains("Proveedores certificados", "Compra conjunta de conductores")
                 .contains(text("report.column.firms"), text("report.gate-review"));
+    }
+
+    /** Each reason of a status applies to the same record under its goal, and the report shows the API's rows. */
+    private void assertGoals(String reader, JsonNode portfolio, byte[] workbook, String pdf, String reports) throws IOException {
+        List<JsonNode> reasons = portfolio.findParents("url");
+        JsonNode rows = get(reader, "/api/goals/progress").path("items");
+        assertThat(rows).hasSize(5);
+        for (JsonNode progress : rows) {
+            JsonNode goal = progress.path("goal");
+            String label = goal.isNull() ? text("goal.unlinked") : goal.path("code").asString() + " · " + goal.path("title").asString();
+            Row row = row(workbook, "goal.progress", label);
+            assertThat(row.getCellText(1))
+                    .isEqualTo(progress.path("work").isEmpty() ? text("goal.no-work") : level(progress.path("level").asString()));
+            assertThat(row.getCellAsNumber(4)).contains(progress.at("/projects/total").decimalValue());
+            assertThat(reports).contains(label);
+            for (JsonNode record : progress.path("work")) {
+                assertThat(pdf).contains(label);
+                reasons.stream()
+                        .filter(it -> it.path("url").equals(record.path("url")))
+                        .forEach(it -> assertThat(Level.valueOf(record.path("level").asString()))
+                                .isGreaterThanOrEqualTo(Level.valueOf(it.path("level").asString())));
+            }
+        }
+        assertThat(rows.findParents("kind"))
+                .anyMatch(it -> it.path("kind").asString().equals("ACTION") && it.path("level").asString().equals("OFF_TRACK"));
     }
 
     /** Without a need there is no gap to show. */

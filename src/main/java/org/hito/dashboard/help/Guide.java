@@ -5,9 +5,9 @@ import java.util.Locale;
 
 /** The guide for one role. Its texts are {@code help.<slug>.<topic>.title} and {@code .steps}, with one step on each line. */
 public enum Guide {
-    DIRECTOR("start", "create", "operate", "projects", "report", "migrate"),
+    DIRECTOR("start", "create", "operate", "goals", "projects", "report", "migrate"),
     COUNCIL("vote", "recuse", "session", "follow"),
-    SECRETARY("convene", "session", "minutes", "conditions", "letters"),
+    SECRETARY("convene", "session", "minutes", "conditions", "letters", "goals"),
     AUDITOR("verify", "trace", "proof", "finding"),
     ADMINISTRATOR("setup", "people", "councils", "releases", "watch");
 

@@ -8,12 +8,14 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.dashboard.PlanMoved;
 import org.hito.dashboard.cockpit.Cockpit;
+import org.hito.dashboard.goal.GoalProgress;
 import org.hito.dashboard.report.ExecutiveSummary.FundingBar;
 import org.hito.dashboard.status.Level;
 import org.hito.identity.community.Logos;
@@ -27,7 +29,7 @@ import org.hito.platform.PdfSheet;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** The report as a PDF: the executive summary, then each initiative on a new page. */
+/** The report as a PDF: the executive summary, then each initiative on a new page, then the regional goals. */
 @Component
 public class ReportPaper {
 
@@ -59,6 +61,7 @@ public class ReportPaper {
     private static final int DRAWING = 50;
 
     private final ReportRows content;
+    private final GoalRows goalRows;
     private final ReportText text;
     private final PlanMoved planMoved;
     private final PdfPrinter printer;
@@ -69,7 +72,7 @@ public class ReportPaper {
     private final ReportProgress progress;
 
     ReportPaper(
-            ReportRows content,
+            ReportRows content, GoalRows goalRows,
             ReportText text,
             PlanMoved planMoved,
             PdfPrinter printer,
@@ -79,6 +82,7 @@ public class ReportPaper {
             Logos logos,
             ReportProgress progress) {
         this.content = content;
+        this.goalRows = goalRows;
         this.text = text;
         this.planMoved = planMoved;
         this.printer = printer;
@@ -89,7 +93,7 @@ public class ReportPaper {
         this.progress = progress;
     }
 
-    public byte[] print(List<Chapter> chapters, LocalDate from, LocalDate to) {
+    public byte[] print(List<Chapter> chapters, List<GoalProgress> goals, LocalDate from, LocalDate to) {
         Locale language = LocaleContextHolder.getLocale();
         ExecutiveSummary summary = ExecutiveSummary.of(chapters);
         Map<String, Object> values = Map.of(
@@ -101,7 +105,7 @@ public class ReportPaper {
                 "logo", logos.asAddress(community.logo()),
                 "front", List.of(statuses(summary), totals(summary), pending(summary)),
                 "bars", summary.bars().stream().map(this::bar).toList(),
-                "parts", chapters.stream().map(this::part).toList());
+                "parts", Stream.concat(chapters.stream().map(this::part), goalPart(goals).stream()).toList());
         return printer.print(
                 new PdfSheet("report/report-paper", values, language, UUID.randomUUID(), clock.instant()),
                 page -> progress.tell(GatherReport.LOADED
@@ -113,7 +117,7 @@ public class ReportPaper {
                 .map(it -> text.format(it.getKey()) + ": " + it.getValue())
                 .collect(Collectors.joining(" · "));
         return table(
-                "report.statuses",
+                text.get("report.statuses"),
                 List.of("initiative", "phase", "status", "main-reason"),
                 rows(
                         summary.lines(),
@@ -131,7 +135,7 @@ public class ReportPaper {
                 .map(it -> " " + text.get("report.totals.surplus", text.format(it.getValue()), it.getKey()))
                 .collect(Collectors.joining());
         return table(
-                "report.totals",
+                text.get("report.totals"),
                 ReportSection.MONEY.columns(),
                 totals,
                 text.get(totals.isEmpty() ? "report.totals.none" : "report.totals.note") + surpluses);
@@ -140,7 +144,7 @@ public class ReportPaper {
     private Table pending(ExecutiveSummary summary) {
         int count = summary.pending().size();
         return table(
-                ReportSection.PENDING.titleKey(),
+                text.get(ReportSection.PENDING.titleKey()),
                 List.of("matter", "initiative", "forum", "due"),
                 rows(
                         summary.pending().subList(0, Math.min(URGENT, count)),
@@ -171,11 +175,23 @@ public class ReportPaper {
         boolean created = line.stations().stream().allMatch(it -> it.reached() != null);
         List<Table> tables = ORDER.stream()
                 .filter(it -> it != ReportSection.MILESTONES || !created)
-                .map(it -> table(it.titleKey(), it.columns(), content.of(it, chapter), note(it, chapter)))
+                .map(it -> table(text.get(it.titleKey()), it.columns(), content.of(it, chapter), note(it, chapter)))
                 .filter(it -> !it.rows().isEmpty())
                 .toList();
         Level overall = line.health().overall();
         return new Part(initiative.name(), cell(overall), note, tables);
+    }
+
+    private Optional<Part> goalPart(List<GoalProgress> goals) {
+        if (goals.isEmpty()) {
+            return Optional.empty();
+        }
+        Table progress = table(text.get("goal.progress"), GoalRows.PROGRESS, goalRows.progress(goals), "");
+        Stream<Table> work = goals.stream()
+                .filter(it -> !it.work().isEmpty())
+                .map(it -> table(goalRows.label(it), GoalRows.WORK, goalRows.work(it), ""));
+        List<Table> tables = Stream.concat(Stream.of(progress), work).toList();
+        return Optional.of(new Part(text.get("goal.list"), cell(ReportRows.BLANK), text.get("goal.scope"), tables));
     }
 
     private String note(ReportSection section, Chapter chapter) {
@@ -206,7 +222,7 @@ public class ReportPaper {
                         rows.stream().anyMatch(it -> it.get(i) instanceof Number) ? "num" : ""))
                 .toList();
         return new Table(
-                text.get(title),
+                title,
                 headings,
                 rows.stream()
                         .map(it -> used.stream().map(it::get).map(this::cell).toList())

@@ -151,16 +151,7 @@ class ReportRows {
     }
 
     private List<List<Object>> plan(RunningYear running) {
-        boolean approved = running.year().approvedAt() != null;
-        return rows(running.actions(), it -> {
-            String state = it.late(calendar.today()) ? "OVERDUE" : it.status().name();
-            return row(
-                    it.name(),
-                    it.owner(),
-                    it.end(),
-                    it.progress(),
-                    text.get("report.action." + (approved ? state : "PROPOSED")));
-        });
+        return rows(running.actions(), it -> row(it.name(), it.owner(), it.end(), it.progress(), text.get("report.action." + running.stateOf(it, calendar.today()))));
     }
 
     private List<Object> indicator(ReadIndicator read) {

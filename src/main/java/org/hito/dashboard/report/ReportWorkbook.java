@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
+import org.hito.dashboard.goal.GoalProgress;
 import org.hito.platform.web.XlsxText;
 import org.springframework.stereotype.Component;
 
@@ -20,14 +21,16 @@ public class ReportWorkbook {
     private static final int MAX_WIDTH = 70;
 
     private final ReportRows content;
+    private final GoalRows goalRows;
     private final ReportText text;
 
-    ReportWorkbook(ReportRows content, ReportText text) {
+    ReportWorkbook(ReportRows content, GoalRows goalRows, ReportText text) {
         this.content = content;
+        this.goalRows = goalRows;
         this.text = text;
     }
 
-    public void write(List<Chapter> chapters, OutputStream to) throws IOException {
+    public void write(List<Chapter> chapters, List<GoalProgress> goals, OutputStream to) throws IOException {
         try (Workbook workbook = new Workbook(to, "Hito", "1.0")) {
             for (ReportSection section : ReportSection.values()) {
                 sheet(workbook, section.titleKey(), prepend("initiative", section.columns()), rows(section, chapters));
@@ -37,6 +40,10 @@ public class ReportWorkbook {
                     "report.totals",
                     ReportSection.MONEY.columns(),
                     ReportRows.money(ExecutiveSummary.of(chapters).totals()));
+            sheet(workbook, "goal.progress", GoalRows.PROGRESS, goalRows.progress(goals));
+            sheet(workbook, "goal.work", prepend("goal.name", GoalRows.WORK), goals.stream()
+                    .flatMap(goal -> goalRows.work(goal).stream().map(it -> prepend(goalRows.label(goal), it)))
+                    .toList());
         }
     }
 

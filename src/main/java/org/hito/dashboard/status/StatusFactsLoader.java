@@ -16,6 +16,7 @@ import org.hito.operation.year.YearModel;
 import org.hito.organisation.funding.FundingSummaries;
 import org.hito.organisation.funding.FundingSummary;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.ReadOnce;
 import org.hito.project.register.ProjectModels;
 import org.hito.project.register.RunningProject;
 import org.hito.project.register.RunningProjects;
@@ -51,6 +52,12 @@ class StatusFactsLoader {
     }
 
     List<StatusFacts> load(List<Initiative> initiatives) {
+        return ReadOnce.read(new Key(initiatives.stream().map(Initiative::id).sorted().toList()), () -> read(initiatives));
+    }
+
+    private record Key(List<UUID> initiatives) {}
+
+    private List<StatusFacts> read(List<Initiative> initiatives) {
         List<UUID> open = initiatives.stream()
                 .filter(it -> it.status().open())
                 .map(Initiative::id)

@@ -43,6 +43,11 @@ class DashboardMenu {
     }
 
     @Bean
+    MenuEntry goalsMenuEntry() {
+        return MenuEntry.of(MenuSection.COUNCILS, 90, "goal.list", "/goals").including("/goal-links");
+    }
+
+    @Bean
     MenuEntry calendarMenuEntry() {
         return MenuEntry.of(MenuSection.CALENDAR, 10, "MenuSection.CALENDAR", "/calendar");
     }
@@ -68,6 +73,12 @@ class DashboardMenu {
     @Bean
     SectionPage overviewSectionPage() {
         return SectionPage.of(InitiativeSection.OVERVIEW, 10, "InitiativeSection.OVERVIEW", "");
+    }
+
+    @Bean
+    SectionPage goalsSectionPage() {
+        return SectionPage.of(InitiativeSection.PLAN, 45, "goal.list", "/goals")
+                .when(reader -> reader.initiative().hasOperated());
     }
 
     @Bean

@@ -11,6 +11,14 @@ public record RunningYear(Year year, List<YearAction> actions) {
         return actions.stream().filter(YearAction::done).count();
     }
 
+    /** PROPOSED until the plan is approved, then OVERDUE or the action's status. */
+    public String stateOf(YearAction action, LocalDate today) {
+        if (year.approvedAt() == null) {
+            return "PROPOSED";
+        }
+        return action.late(today) ? "OVERDUE" : action.status().name();
+    }
+
     public long overdue(LocalDate today) {
         return actions.stream().filter(it -> it.late(today)).count();
     }

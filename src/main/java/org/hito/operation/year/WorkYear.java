@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.Trail;
+import org.hito.operation.plan.ActionsContinued;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -30,6 +32,7 @@ public class WorkYear {
     private final CommunityCalendar calendar;
     private final Trail trail;
     private final Clock clock;
+    private final ApplicationEventPublisher events;
 
     WorkYear(
             Years years,
@@ -39,7 +42,8 @@ public class WorkYear {
             BeginYear beginYear,
             CommunityCalendar calendar,
             Trail trail,
-            Clock clock) {
+            Clock clock,
+            ApplicationEventPublisher events) {
         this.years = years;
         this.actions = actions;
         this.start = start;
@@ -48,22 +52,27 @@ public class WorkYear {
         this.calendar = calendar;
         this.trail = trail;
         this.clock = clock;
+        this.events = events;
     }
 
     /** What goes on from the year before keeps its progress, by its name. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void plan(UUID id, String goal, List<YearAction> planned) {
         Year year = years.change(id, it -> it.planned(goal));
-        Map<String, Integer> before = years.before(year)
+        List<YearAction> replaced = actions.of(id);
+        List<YearAction> unfinished = years.before(year)
                 .map(it -> actions.of(it.id()).stream()
                         .filter(action -> !action.done())
-                        .collect(Collectors.toMap(YearAction::name, YearAction::progress, Math::max)))
-                .orElse(Map.of());
+                        .toList())
+                .orElse(List.of());
+        Map<String, Integer> before =
+                unfinished.stream().collect(Collectors.toMap(YearAction::name, YearAction::progress, Math::max));
         actions.plan(
                 id,
                 planned.stream()
                         .map(it -> it.progressed(before.getOrDefault(it.name(), 0), null))
                         .toList());
+        events.publishEvent(ActionsContinued.match(replaced.isEmpty() ? unfinished : replaced, planned));
     }
 
     /** Sets the number of reporting periods of a year that is being planned. */

@@ -24,7 +24,7 @@ import org.springframework.stereotype.Component;
 
 /** Declares operating years and their actions. */
 @Component
-class YearRecords implements RecordDeclaration {
+public class YearRecords implements RecordDeclaration {
 
     static final String PERIODS_CHANGED = "operation.year-periods-changed";
     static final String PERIODS = "reportingPeriods";
@@ -94,7 +94,7 @@ class YearRecords implements RecordDeclaration {
     }
 
     /** The SQL condition that the user may read the year {@code y}. */
-    static String seesYear(SearchScope scope) {
+    public static String seesYear(SearchScope scope) {
         return seesYear(scope, "y.initiative");
     }
 

@@ -88,6 +88,7 @@ public final class GrowingPages {
                         ONE + "/council",
                         ONE + "/history",
                         ONE + "/projects",
+                        ONE + "/goals",
                         ONE + "/results"));
         pages.put(
                 "auditor",

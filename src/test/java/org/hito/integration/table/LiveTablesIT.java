@@ -102,6 +102,7 @@ class LiveTablesIT {
                 each(user, indicators, "/api/indicators/%s/measurements"),
                 "id value date=on source");
         assertSameActions(user, initiatives);
+        assertSameGoals(user);
         assertSameMoney(user);
     }
 
@@ -115,6 +116,7 @@ class LiveTablesIT {
 
         withChange(user, recuse, () -> {
             closed.forEach(table -> assertThat(rows(user, table)).as(table).isEmpty());
+            assertSameGoals(user);
             assertSameMoney(user);
         });
     }
@@ -307,6 +309,13 @@ class LiveTablesIT {
             values(list(user, path), "year").forEach(year -> years.addAll(list(user, path + "/" + year)));
         }
         assertSame(user, "actions", parts(years, "actions"), "id name owner end status progress budget=money");
+    }
+
+    private void assertSameGoals(String user) {
+        List<JsonNode> goals = list(user, "/api/goals");
+        assertSame(user, "goals", goals, "id code title source reference retired");
+        List<JsonNode> work = parts(each(user, goals, "/api/goals/%s/progress"), "work");
+        assertSame(user, "goal-links", work, "kind subject=id subjectName=title");
     }
 
     private void assertSameMoney(String user) {

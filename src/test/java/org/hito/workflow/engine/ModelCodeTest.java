@@ -92,6 +92,8 @@ class ModelCodeTest {
             "creation/name-director",
             "project/propose-project",
             "operation/add-action",
+            "operation/define-goal",
+            "operation/link-goals",
             "operation/add-todo",
             "operation/define-task-group",
             "operation/edit-todo",

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
+import org.hito.dashboard.goal.GoalProgress;
+import org.hito.dashboard.goal.GoalReport;
 import org.hito.dashboard.report.Chapter;
 import org.hito.dashboard.report.GatherReport;
 import org.hito.dashboard.report.ReportPaper;
@@ -38,6 +40,7 @@ class ReportDownload {
             MediaType.parseMediaType("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");
 
     private final GatherReport gather;
+    private final GoalReport goalReport;
     private final ReportPaper paper;
     private final ReportWorkbook workbook;
     private final ReportProgress progress;
@@ -45,13 +48,14 @@ class ReportDownload {
     private final Moments moments;
 
     ReportDownload(
-            GatherReport gather,
+            GatherReport gather, GoalReport goalReport,
             ReportPaper paper,
             ReportWorkbook workbook,
             ReportProgress progress,
             CommunityCalendar calendar,
             Moments moments) {
         this.gather = gather;
+        this.goalReport = goalReport;
         this.paper = paper;
         this.workbook = workbook;
         this.progress = progress;
@@ -92,7 +96,8 @@ class ReportDownload {
         Filter filter = new Filter(status, phase, q, late, mine);
         boolean pdf = format.equals("pdf");
         List<Chapter> chapters = gather.of(filter, first, last);
-        byte[] report = pdf ? paper.print(chapters, first, last) : workbook(chapters);
+        List<GoalProgress> goals = goalReport.of(chapters.stream().map(it -> it.line().initiative().id()).toList());
+        byte[] report = pdf ? paper.print(chapters, goals, first, last) : workbook(chapters, goals);
         progress.end();
         return ResponseEntity.ok()
                 .contentType(pdf ? MediaType.APPLICATION_PDF : XLSX)
@@ -105,9 +110,9 @@ class ReportDownload {
                 .body(report);
     }
 
-    private byte[] workbook(List<Chapter> chapters) throws IOException {
+    private byte[] workbook(List<Chapter> chapters, List<GoalProgress> goals) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        workbook.write(chapters, bytes);
+        workbook.write(chapters, goals, bytes);
         return bytes.toByteArray();
     }
 }

@@ -1,5 +1,6 @@
 package org.hito.dashboard.report.web;
 
+import org.hito.dashboard.goal.GoalReport;
 import org.hito.dashboard.report.GatherReport;
 import org.hito.initiative.InitiativeList.Filter;
 import org.hito.initiative.InitiativeStatus;
@@ -18,10 +19,12 @@ class SummaryPage {
     private static final int INITIATIVES = 25;
 
     private final GatherReport gather;
+    private final GoalReport goalReport;
     private final CommunityCalendar calendar;
 
-    SummaryPage(GatherReport gather, CommunityCalendar calendar) {
+    SummaryPage(GatherReport gather, GoalReport goalReport, CommunityCalendar calendar) {
         this.gather = gather;
+        this.goalReport = goalReport;
         this.calendar = calendar;
     }
 
@@ -38,6 +41,7 @@ class SummaryPage {
         model.addAttribute("filter", filter);
         model.addAttribute("filtered", !filter.equals(Filter.ALL));
         model.addAttribute("summary", preview.summary());
+        model.addAttribute("goals", goalReport.of(preview.summary().lines().stream().map(it -> it.initiative().id()).toList()));
         model.addAttribute("complete", preview.complete());
         model.addAttribute("today", calendar.today());
         return "report/summary";

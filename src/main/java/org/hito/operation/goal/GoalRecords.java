@@ -1,0 +1,91 @@
+package org.hito.operation.goal;
+
+import java.util.List;
+import org.hito.audit.record.Aspect;
+import org.hito.audit.record.LiveTable;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
+import org.hito.operation.goal.GoalLinks.GoalLink;
+import org.hito.operation.year.YearRecords;
+import org.hito.project.register.ProjectAccess;
+import org.springframework.stereotype.Component;
+
+/** Declares regional goals and the links to them. */
+@Component
+class GoalRecords implements RecordDeclaration {
+
+    static final String ADDED = "operation.goal-added";
+    static final String EDITED = "operation.goal-edited";
+    static final String RETIRED = "operation.goal-retired";
+    static final String RESTORED = "operation.goal-restored";
+    static final String LINKED = "operation.goal-linked";
+    static final String UNLINKED = "operation.goal-unlinked";
+
+    static final RecordType<Goal> GOALS = RecordType.<Goal>communityWide("goal", "operation_goal")
+            .readableBy(ReadRule.READERS)
+            .page("/goals/{id}")
+            .page("/goals")
+            .shownOn(PageContent.list("/goals", "goal", "goal-link"))
+            .titledBy("title")
+            .searchable(Searchable.of("goal", "operation_goal it", "it.title", "/goals/{it.id}")
+                    .matching("it.code || ' ' || it.title || ' ' || it.reference")
+                    .noting("it.code")
+                    .withoutInitiative()
+                    .visibleIf(scope -> "true"))
+            .liveTable("goals")
+            .events(ADDED, EDITED, RETIRED, RESTORED)
+            .identifiedBy("regionalGoal", Goal::id)
+            .audited("goalCode", "code", Goal::code)
+            .audited("goalTitle", "title", Goal::title)
+            .audited("goalSource", "source", Goal::source)
+            .audited("goalReference", "reference", Goal::reference)
+            .audited("goalRetired", "retired", Goal::retired);
+
+    static final RecordType<GoalLink> LINKS = RecordType.<GoalLink>simple("goal-link", "operation_goal_link", it -> it.subject().initiative())
+            .readableBy(ReadRule.READERS)
+            .listedOn("/initiatives/{id}/goals")
+            // This path has the id of the subject. Projects and indicators declare their own titles.
+            .address("/goal-links/{id}")
+            .with(new Aspect.Title("SELECT id, name FROM operation_action WHERE id = ANY (:ids)"))
+            .notSearchable("A link has no text; its goal and its subject are searchable")
+            .events(LINKED, UNLINKED)
+            .identifiedBy("goalLink", GoalLink::id)
+            .audited("regionalGoal", "goal", it -> it.goal().id())
+            .audited("goalSubject", "subject", it -> it.subject().id())
+            .audited("goalLinked", "active", GoalLink::active)
+            .logged("goalCode", it -> it.goal().code())
+            .logged("goalSubjectTitle", it -> it.subject().title())
+            // The history applies a project's read rule to entries with this field.
+            .logged("project", it -> it.subject().kind() == WorkKind.PROJECT ? it.subject().id() : null);
+
+    private final Goals goals;
+    private final ProjectAccess projects;
+
+    GoalRecords(Goals goals, ProjectAccess projects) {
+        this.goals = goals;
+        this.projects = projects;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(GOALS.linkedBy("regionalGoal", 100, id -> goals.get(id.toString())), LINKS.liveTable(linkTable()));
+    }
+
+    private LiveTable linkTable() {
+        return LiveTable.of(
+                        "goal-links",
+                        "operation_goal_link it JOIN operation_goal g ON g.id = it.goal JOIN %s y ON y.id = it.subject".formatted(GoalSubjects.ALL),
+                        "/goals/{it.goal}")
+                .where("it.active")
+                .visibleIf(scope -> "CASE y.kind WHEN 'ACTION' THEN %s WHEN 'PROJECT' THEN %s ELSE %s END"
+                        .formatted(YearRecords.seesYear(scope), projects.searchCondition(scope, "y.id"), scope.sees("y.initiative")))
+                .initiative("it.initiative")
+                .reference("goal", "it.goal", "g.title")
+                .text("goalCode", "g.code")
+                .code("kind", "y.kind", "WorkKind")
+                .reference("subject", "it.subject", "y.title");
+    }
+}

@@ -1,0 +1,104 @@
+package org.hito.operation.goal;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.TeamAccess;
+import org.hito.operation.year.VisibleYears;
+import org.hito.platform.Ids;
+import org.hito.platform.NotFound;
+import org.hito.platform.Rows;
+import org.hito.project.register.ProjectList;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Finds a plan action, a project or an indicator by its id, and applies its read rule. */
+@Component
+public class GoalSubjects implements SubjectLoader<GoalSubject> {
+
+    static final String ALL =
+            """
+            (SELECT a.id, 'ACTION' AS kind, y.initiative, a.name AS title, y.status <> 'CLOSED' AS counts,
+                    '/initiatives/' || y.initiative || '/years/' || y.year || '#action-' || a.id AS path
+             FROM operation_action a JOIN operation_year y ON y.id = a.year
+             UNION ALL SELECT id, 'PROJECT', initiative, name, status <> 'KILLED', '/projects/' || id FROM project_view
+             UNION ALL SELECT id, 'INDICATOR', initiative, name, true, '/indicators/' || id FROM results_indicator_view)
+            """;
+
+    private static final String NOT_FOUND = "problem.goal-subject-not-found";
+
+    private final JdbcClient jdbc;
+    private final TeamAccess team;
+    private final VisibleYears years;
+    private final ProjectList projects;
+
+    GoalSubjects(JdbcClient jdbc, TeamAccess team, VisibleYears years, ProjectList projects) {
+        this.jdbc = jdbc;
+        this.team = team;
+        this.years = years;
+        this.projects = projects;
+    }
+
+    /** Checks no permission. */
+    GoalSubject load(UUID id) {
+        return jdbc.sql("SELECT * FROM " + ALL + " it WHERE id = ?")
+                .param(id)
+                .query(Rows.of(GoalSubject.class))
+                .optional()
+                .orElseThrow(() -> new NotFound(NOT_FOUND));
+    }
+
+    /** Those of an initiative that can be linked now. The caller checks who may read them. */
+    public List<GoalSubject> in(UUID initiative) {
+        return jdbc.sql("SELECT * FROM " + ALL + " it WHERE initiative = ? AND counts ORDER BY kind, title")
+                .param(initiative)
+                .query(Rows.of(GoalSubject.class))
+                .list();
+    }
+
+    public GoalSubject get(String id) {
+        GoalSubject subject = load(Ids.of(id, NOT_FOUND));
+        if (!isReadable(subject)) {
+            throw new NotFound(NOT_FOUND);
+        }
+        return subject;
+    }
+
+    private boolean isReadable(GoalSubject subject) {
+        if (subject.kind() == WorkKind.PROJECT) {
+            return !projects.seen(List.of(subject.id())).isEmpty();
+        }
+        team.mustSee(subject.initiative(), NOT_FOUND);
+        return subject.kind() == WorkKind.INDICATOR || years.areReadable(subject.initiative());
+    }
+
+    @Override
+    public GoalSubject find(Target target) {
+        return get(target.text("id"));
+    }
+
+    @Override
+    public GoalSubject lock(Target target) {
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext(?))")
+                .param("operation.goal-links " + target.id(NOT_FOUND))
+                .query()
+                .singleRow();
+        return find(target);
+    }
+
+    @Override
+    public String page(GoalSubject subject) {
+        return subject.path();
+    }
+
+    @Override
+    public String title(GoalSubject subject) {
+        return subject.title();
+    }
+
+    @Override
+    public UUID initiative(GoalSubject subject) {
+        return subject.initiative();
+    }
+}

@@ -1,0 +1,33 @@
+package org.hito.operation.goal;
+
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/** Takes a goal out of the report and stops new links to it. Its page and its links remain. */
+@CommandRoute(
+        name = "retire-goal",
+        summary = "Retire a regional goal",
+        page = "/goals/{id}/retire",
+        may = "retire",
+        notice = "goal.retired",
+        errors = CommandRoute.Errors.ALL)
+public class RetireGoal implements ButtonCommand<Goal, Goal> {
+
+    private final Goals goals;
+
+    RetireGoal(Goals goals) {
+        this.goals = goals;
+    }
+
+    @Override
+    public Permission permission(Goal goal) {
+        return goals.permission().unless(goal.retired(), () -> StateMoved.slip("problem.goal-retired"));
+    }
+
+    @Override
+    public Goal execute(Goal goal) {
+        return goals.save(GoalRecords.RETIRED, goal.withRetired(true));
+    }
+}
