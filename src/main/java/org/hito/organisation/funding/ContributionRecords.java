@@ -56,10 +56,10 @@ class ContributionRecords implements RecordDeclaration {
                         .searchable(Searchable.of(
                                         "expense",
                                         "contribution_movement it JOIN contribution c ON c.id = it.contribution"
-                                                + " AND c.project IS NULL AND it.payee IS NOT NULL AND NOT it.undone",
+                                                + " AND c.project IS NULL AND it.kind = 'SPENT' AND NOT it.undone",
                                         "it.concept",
                                         "/contributions/{c.id}")
-                                .matching("it.concept || ' ' || it.payee")
+                                .matching("it.concept || ' ' || coalesce(it.payee, '') || ' ' || coalesce(it.contract_number, '') || ' ' || coalesce(it.invoice_number, '')")
                                 .inInitiative("c.initiative")
                                 .noting("it.payee")
                                 .dated("it.day"))
@@ -260,10 +260,10 @@ class ContributionRecords implements RecordDeclaration {
                                 EXPENSE,
                                 Set.of("actor.contribution-spent"),
                                 List.of(ID),
-                                List.of("moved", "day", "concept", "payee", "documents", RECORDED, AUTHOR),
+                                List.of("moved", "day", "concept", "payee", "documents", RECORDED, AUTHOR, "contractNumber", "invoiceNumber", "budgetLine"),
                                 EACH,
                                 movements(Movement.Kind.SPENT))
-                        .since("payee", "documents", RECORDED));
+                        .since("payee", "documents", RECORDED, "contractNumber", "invoiceNumber", "budgetLine"));
     }
 
     /** What a form about the contribution itself says of having received it has no entry of its own. */
@@ -271,6 +271,7 @@ class ContributionRecords implements RecordDeclaration {
         return of(
                 """
                 SELECT m.contribution, c.initiative, m.amount AS moved, m.day, m.concept, m.payee, m.recorded_at AS "recordedAt", m.recorded_by AS actor,
+                  m.contract_number AS "contractNumber", m.invoice_number AS "invoiceNumber", m.budget_line AS "budgetLine",
                   to_jsonb(m.evidence)::text AS "documents:json"
                 FROM contribution_movement m JOIN contribution c ON c.id = m.contribution
                 WHERE m.kind = '%s' AND m.told_by = '%s' AND NOT m.undone ORDER BY m.recorded_at, m.id

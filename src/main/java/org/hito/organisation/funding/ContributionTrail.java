@@ -45,7 +45,7 @@ class ContributionTrail {
     }
 
     TrailEntry moved(Contribution it, Movement movement) {
-        return entry(
+        TrailEntry entry = entry(
                         movement.kind() == Movement.Kind.RECEIVED
                                 ? "actor.contribution-received"
                                 : "actor.contribution-spent",
@@ -64,6 +64,11 @@ class ContributionTrail {
                 .with("payee", movement.payee())
                 .with("documents", movement.evidence())
                 .with("recordedAt", movement.recordedAt().toString());
+        return movement.kind() == Movement.Kind.RECEIVED
+                ? entry
+                : entry.with("contractNumber", movement.contractNumber())
+                        .with("invoiceNumber", movement.invoiceNumber())
+                        .with("budgetLine", movement.budgetLine());
     }
 
     /** What was not received or spent of it. */

@@ -39,8 +39,9 @@ class MovementTable {
         jdbc.sql(
                         """
                         INSERT INTO contribution_movement
-                          (id, contribution, kind, day, amount, concept, payee, evidence, told_by, recorded_by, recorded_at)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                          (id, contribution, kind, day, amount, concept, payee, contract_number, invoice_number, budget_line,
+                           evidence, told_by, recorded_by, recorded_at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .param(it.id())
                 .param(it.contribution())
@@ -49,6 +50,9 @@ class MovementTable {
                 .param(it.amount())
                 .param(it.concept())
                 .param(it.payee())
+                .param(it.contractNumber())
+                .param(it.invoiceNumber())
+                .param(it.budgetLine())
                 .param(it.evidence().toArray(String[]::new))
                 .param(it.toldBy())
                 .param(it.recordedBy())

@@ -92,10 +92,12 @@ final class ProjectLiveTables {
         return LiveTable.of(
                         "expenses",
                         """
-                        (SELECT id, project, contribution, spent_on AS day, concept, payee, purpose, CAST(amount AS numeric), true AS counts
+                        (SELECT id, project, contribution, spent_on AS day, concept, payee, contract_number, invoice_number, budget_line,
+                             purpose, CAST(amount AS numeric), true AS counts
                            FROM project_spending
                          UNION ALL
-                         SELECT id, CAST(NULL AS uuid), contribution, day, concept, payee, CAST(NULL AS text), amount, kind = 'SPENT' AND NOT undone
+                         SELECT id, CAST(NULL AS uuid), contribution, day, concept, payee, contract_number, invoice_number, budget_line,
+                             CAST(NULL AS text), amount, kind = 'SPENT' AND NOT undone
                            FROM contribution_movement_view) it
                         LEFT JOIN contribution_view c ON c.id = it.contribution
                         LEFT JOIN project pr ON pr.id = coalesce(it.project, c.project)
@@ -112,6 +114,9 @@ final class ProjectLiveTables {
                 .date("date", "it.day")
                 .text("concept", "it.concept")
                 .text("payee", "it.payee")
+                .text("contractNumber", "it.contract_number")
+                .text("invoiceNumber", "it.invoice_number")
+                .text("budgetLine", "it.budget_line")
                 .code("category", "it.purpose", "SpentFor")
                 .decimal("amount", "it.amount")
                 .text("currency", "coalesce(c.currency, " + BUDGET_CURRENCY + ")")

@@ -133,7 +133,7 @@ class ProjectRecords implements RecordDeclaration {
                                         "project_spending it JOIN project p ON p.id = it.project",
                                         "it.concept",
                                         "/projects/{p.id}")
-                                .matching("it.concept || ' ' || it.payee")
+                                .matching("it.concept || ' ' || coalesce(it.payee, '') || ' ' || coalesce(it.contract_number, '') || ' ' || coalesce(it.invoice_number, '')")
                                 .inInitiative("p.initiative")
                                 .noting("it.payee")
                                 .dated("it.spent_on")
@@ -444,21 +444,24 @@ class ProjectRecords implements RecordDeclaration {
                                         "spentOn",
                                         "documents",
                                         "spentFor",
+                                "contractNumber",
+                                "invoiceNumber",
+                                "budgetLine",
                                         "recordedAt",
                                         AUTHOR),
                                 EACH,
                                 spendings(
                                         "contribution IS NULL",
                                         "s.amount, s.spent_on AS \"spentOn\", s.purpose AS \"spentFor\""))
-                        .since("documents", "spentFor", "recordedAt"),
+                        .since("documents", "spentFor", "recordedAt", "contractNumber", "invoiceNumber", "budgetLine"),
                 new Comparison(
                                 SPENDING,
                                 Set.of("actor.contribution-spent"),
                                 List.of("contribution"),
-                                List.of("moved", "concept", "day", "documents", "recordedAt", AUTHOR),
+                                List.of("moved", "concept", "day", "documents", "recordedAt", "contractNumber", "invoiceNumber", "budgetLine", AUTHOR),
                                 SOME,
                                 spendings("contribution IS NOT NULL", "s.amount AS moved, s.spent_on AS day"))
-                        .since("documents", "recordedAt"));
+                        .since("documents", "recordedAt", "contractNumber", "invoiceNumber", "budgetLine"));
     }
 
     private Rows sheets(String told, String which) {
@@ -470,6 +473,7 @@ class ProjectRecords implements RecordDeclaration {
     private Rows spendings(String which, String told) {
         return of(
                 "SELECT s.project, s.contribution, s.payee, s.concept, s.evidence AS \"documents:json\", p.initiative,"
+                        + " s.contract_number AS \"contractNumber\", s.invoice_number AS \"invoiceNumber\", s.budget_line AS \"budgetLine\","
                         + " s.recorded_at AS \"recordedAt\", s.recorded_by AS actor, "
                         + told
                         + " FROM project_spending s JOIN project p ON p.id = s.project WHERE s." + which

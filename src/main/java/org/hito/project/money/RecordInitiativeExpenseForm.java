@@ -12,5 +12,8 @@ public record RecordInitiativeExpenseForm(
         LocalDate day,
         String concept,
         String payee,
+        @Nullable String contractNumber,
+        @Nullable String invoiceNumber,
+        @Nullable String budgetLine,
         RecordSpendingForm.@Nullable Destination purpose,
         @Nullable List<String> evidence) {}

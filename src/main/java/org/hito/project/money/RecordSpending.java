@@ -128,6 +128,9 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
                 form.spentOn(),
                 form.concept(),
                 form.payee(),
+                form.contractNumber(),
+                form.invoiceNumber(),
+                form.budgetLine(),
                 form.purpose().name(),
                 null,
                 Objects.requireNonNullElse(form.evidence(), List.of()),
@@ -138,6 +141,9 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
                 .with("expense", spending.id().toString())
                 .with("amount", spending.amount())
                 .with("payee", spending.payee())
+                .with("contractNumber", spending.contractNumber())
+                .with("invoiceNumber", spending.invoiceNumber())
+                .with("budgetLine", spending.budgetLine())
                 .with("concept", spending.concept())
                 .with("spentOn", spending.spentOn().toString())
                 .with("documents", spending.evidence())

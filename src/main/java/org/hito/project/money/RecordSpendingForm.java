@@ -11,6 +11,9 @@ public record RecordSpendingForm(
         LocalDate spentOn,
         String concept,
         String payee,
+        @Nullable String contractNumber,
+        @Nullable String invoiceNumber,
+        @Nullable String budgetLine,
         Destination purpose,
         @Nullable List<String> evidence) {
 

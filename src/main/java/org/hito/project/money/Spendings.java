@@ -64,8 +64,9 @@ public class Spendings {
         jdbc.sql(
                         """
                         INSERT INTO project_spending
-                          (id, project, amount, spent_on, concept, payee, purpose, contribution, evidence, recorded_by, recorded_at)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                          (id, project, amount, spent_on, concept, payee, contract_number, invoice_number, budget_line,
+                           purpose, contribution, evidence, recorded_by, recorded_at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .params(Arrays.asList(
                         spending.id(),
@@ -74,6 +75,9 @@ public class Spendings {
                         spending.spentOn(),
                         spending.concept(),
                         spending.payee(),
+                        spending.contractNumber(),
+                        spending.invoiceNumber(),
+                        spending.budgetLine(),
                         spending.purpose(),
                         spending.contribution(),
                         json.writeValueAsString(spending.evidence()),

@@ -69,6 +69,9 @@ record ContributionJson(
             BigDecimal amount,
             String concept,
             @Nullable String payee,
+            @Nullable String contractNumber,
+            @Nullable String invoiceNumber,
+            @Nullable String budgetLine,
             List<String> evidence,
             @Nullable String recordedBy) {}
 

@@ -134,6 +134,9 @@ class ContributionViews implements ApiView<Contribution, ContributionJson> {
                 it.amount(),
                 it.concept(),
                 it.payee(),
+                it.contractNumber(),
+                it.invoiceNumber(),
+                it.budgetLine(),
                 it.evidence(),
                 recorder == null ? null : recorder.username());
     }
