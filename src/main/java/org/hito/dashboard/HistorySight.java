@@ -61,6 +61,9 @@ class HistorySight {
             "grounds",
             "concept",
             "payee",
+            "contractNumber",
+            "invoiceNumber",
+            "budgetLine",
             "amount",
             "left",
             "evidence");

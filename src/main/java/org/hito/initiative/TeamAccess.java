@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Whoever sees an initiative sees what its team records beside the tasks. Director and professional record it, as it is or leads to
- * money, while the initiative is at work; the secretary reads it.
+ * money, while the initiative is at work; the secretary does clerical work, such as recording expenses, receipts and payments.
  */
 @Component
 public class TeamAccess {
@@ -57,8 +57,16 @@ public class TeamAccess {
 
     /** Clerical work is open to the whole team, including the secretary, unless the initiative is on hold or closed. */
     public Permission memberPermission(UUID initiative) {
+        return memberPermission(initiative, () -> initiatives.status(initiative));
+    }
+
+    public Permission memberPermission(Initiative initiative) {
+        return memberPermission(initiative.id(), initiative::status);
+    }
+
+    private Permission memberPermission(UUID initiative, Supplier<InitiativeStatus> status) {
         return team.has(initiative, people.current().id())
-                ? initiatives.status(initiative).work()
+                ? status.get().work()
                 : Permission.granted().unless(true, () -> new NotAllowed("problem.team-members-only"));
     }
 

@@ -610,12 +610,8 @@ class ProjectJourneyTest extends InitiativeJourney {
                     .as(person)
                     .isEqualTo(404);
         }
-        for (String person : List.of("secretary", "auditor")) {
-            assertThat(client.post(person, "/api/projects/" + id + "/spendings", Map.of("data", Map.of()))
-                            .status())
-                    .as(person)
-                    .isEqualTo(403);
-        }
+        client.post("auditor", "/api/projects/" + id + "/spendings", Map.of("data", Map.of()))
+                .must(403);
         for (String person : List.of("chair", "auditor")) {
             assertThat(client.post(person, "/api/initiatives/" + initiative + "/projects", Map.of("data", Map.of()))
                             .status())

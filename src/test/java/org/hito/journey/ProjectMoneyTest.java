@@ -403,15 +403,52 @@ class ProjectMoneyTest extends ProjectJourney {
     }
 
     @Test
-    void theSecretaryRecordsNothingThatMovesMoneyOrTheRegister() {
+    void theSecretaryRecordsExpensesWithTheirReferencesOnEveryRoute() {
+        String id = propose(Map.of("screeningCost", of(1_000)));
+        next(id, "decide-gate");
+        String contribution = contribute(id, "Fundación Semilla", 40);
+        String path = "/api/contributions/" + contribution;
+        String ofProject = "/api/projects/" + id + "/spendings";
+        String ofInitiative = "/api/initiatives/" + initiative + "/expenses";
+        client.post("secretary", path + "/receipts", Map.of("data", Map.of("day", today(), "amount", 40, "concept", "Giro")))
+                .must(200);
+
+        spendAsSecretary(path + "/spendings", Map.of("day", today())).must(200);
+        spendAsSecretary(ofProject, Map.of("spentOn", today(), "purpose", "STUDIES")).must(201);
+        spendAsSecretary(ofInitiative, Map.of("day", today(), "source", "contribution:" + contribution)).must(201);
+        spendAsSecretary(ofInitiative, Map.of("day", today(), "source", "project:" + id, "purpose", "STUDIES")).must(201);
+
+        String[] references = {"CT-7701", "FE-88231", "Rubro de ensayos"};
+        assertThat(client.get("auditor", ofProject).body().path("items"))
+                .extracting(it -> List.of(
+                        it.path("contractNumber").asString(),
+                        it.path("invoiceNumber").asString(),
+                        it.path("budgetLine").asString()))
+                .hasSize(4)
+                .containsOnly(List.of(references));
+        assertThat(client.get("auditor", path).body().toString()).contains(references);
+        assertThat(page("secretary", "/contributions/" + contribution)).contains(references);
+        assertThat(page("secretary", "/projects/" + id)).contains(references);
+        assertThat(page("secretary", "/initiatives/" + initiative)).contains("/expenses/new").doesNotContain("/measurements/new");
+        for (String number : List.of("CT-7701", "FE-88231")) {
+            assertThat(client.get("secretary", "/api/search?q=" + number).body().toString()).contains("/projects/" + id);
+        }
+    }
+
+    private ApiClient.Answer spendAsSecretary(String path, Map<String, Object> fields) {
+        Map<String, Object> data = new HashMap<>(fields);
+        data.putAll(Map.of("amount", 5, "concept", "Ensayos", "payee", "Laboratorio Central"));
+        data.putAll(Map.of("contractNumber", "CT-7701", "invoiceNumber", "FE-88231", "budgetLine", "Rubro de ensayos"));
+        return client.post("secretary", path, Map.of("data", data));
+    }
+
+    @Test
+    void theSecretaryNeitherDecidesOnMoneyNorChangesTheRegister() {
         String id = propose(Map.of("screeningCost", of(1_000)));
         String contribution = contribute(id, "Fundación Semilla", 40);
         String path = "/api/contributions/" + contribution;
         Map<String, Object> nothing = Map.of("data", Map.of());
         for (String act : List.of(
-                path + "/receipts",
-                path + "/spendings",
-                "/api/projects/" + id + "/spendings",
                 "/api/contributions",
                 "/api/actors",
                 "/api/services")) {
@@ -426,7 +463,7 @@ class ProjectMoneyTest extends ProjectJourney {
 
         assertThat(client.get("secretary", path).status()).isEqualTo(200);
         assertThat(client.get("secretary", "/api/actors").status()).isEqualTo(200);
-        assertThat(page("secretary", "/contributions/" + contribution)).doesNotContain("/receipts", "/withdraw");
+        assertThat(page("secretary", "/contributions/" + contribution)).contains("/receipts").doesNotContain("/withdraw");
         assertThat(page("secretary", "/initiatives/" + initiative + "/funding")).doesNotContain("/funding/new");
         assertThat(page("secretary", "/actors")).doesNotContain("/actors/new", "/actors/imports", "/actors/duplicates");
     }

@@ -7,7 +7,7 @@ import java.util.Locale;
 public enum Guide {
     DIRECTOR("start", "create", "operate", "goals", "projects", "report", "migrate"),
     COUNCIL("vote", "recuse", "session", "follow"),
-    SECRETARY("convene", "session", "minutes", "conditions", "letters", "goals"),
+    SECRETARY("convene", "session", "minutes", "conditions", "money", "letters", "goals"),
     AUDITOR("verify", "trace", "proof", "finding"),
     ADMINISTRATOR("setup", "people", "councils", "releases", "watch");
 

@@ -67,6 +67,7 @@ class InitiativePage {
         model.addAttribute("health", health.of(initiative.id()));
         model.addAttribute("operating", operating.of(initiative).orElse(null));
         model.addAttribute("records", team.records(initiative));
+        model.addAttribute("maySpend", team.memberPermission(initiative).isGranted());
         model.addAttribute("today", moments.today());
         List<PlanInSight.Dates> dates = plan.of(initiative);
         model.addAttribute("dates", dates);

@@ -66,7 +66,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
 
     @Override
     public Permission permission(Charge charge) {
-        return access.permission(charge.initiative());
+        return access.memberPermission(charge.initiative());
     }
 
     @Override

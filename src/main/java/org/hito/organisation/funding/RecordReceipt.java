@@ -33,7 +33,7 @@ public class RecordReceipt implements FormCommand<Contribution, Contribution> {
 
     @Override
     public Permission permission(Contribution contribution) {
-        return contribution.standing(team.permission(contribution.initiative()));
+        return contribution.standing(team.memberPermission(contribution.initiative()));
     }
 
     @Override

@@ -71,7 +71,7 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
 
     @Override
     public Permission permission(Initiative initiative) {
-        return team.permission(initiative);
+        return team.memberPermission(initiative);
     }
 
     @Override
@@ -103,6 +103,8 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
         RecordInitiativeExpenseForm form = input.validate(RecordInitiativeExpenseForm.class);
         UUID id = UUID.fromString(form.source().substring(form.source().indexOf(':') + 1));
         ObjectNode data = input.data().deepCopy().without(SOURCE);
+        // A regional copy of the source's form may lack optional fields, so blank ones are not passed on.
+        data.removeIf(it -> it.isNull() || (it.isString() && it.asString().isBlank()));
         if (form.source().startsWith(ExpenseSources.CONTRIBUTION)) {
             Contribution charged = commands.submit(SpendContribution.class, id, data);
             return new RecordedExpense(form.amount(), charged.currency(), id, charged.project());

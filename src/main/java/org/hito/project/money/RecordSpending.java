@@ -26,7 +26,7 @@ import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.springframework.http.HttpStatus;
 
-/** The director or the professional records what a project has spent, up to the amount that its gates have released. The project is locked first, so that two requests cannot both spend the last of it. */
+/** The team records what a project has spent, up to the amount that its gates have released. The project is locked first, so that two requests cannot both spend the last of it. */
 @CommandRoute(
         name = "record-spending",
         summary = "Record money that a project has spent",
@@ -97,7 +97,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
 
     @Override
     public Permission permission(Project project) {
-        return team.permission(project.initiative());
+        return team.memberPermission(project.initiative());
     }
 
     @Override

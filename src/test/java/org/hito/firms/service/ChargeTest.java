@@ -32,6 +32,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** A charged service leaves an amount due, paid in part or whole with the receipt, never more, and beside contributions. */
 @HitoTest
@@ -107,6 +108,24 @@ class ChargeTest {
         assertThat(page("/charges")).doesNotContain(charge);
         assertThat(page("/charges?status=")).contains(charge);
         assertThat(scene.trail(stage)).contains("actor.service-paid");
+    }
+
+    @Test
+    void theSecretaryRecordsAPaymentButCannotChangeTheCharge(@Autowired JdbcClient jdbc) {
+        UUID secretary = scene.person("secretary", "SECRETARY");
+        jdbc.sql("INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'SECRETARY', now())")
+                .params(stage.initiative(), secretary)
+                .update();
+        String charge = delivered("CHARGED", "");
+        String receipt = id(Answer.of(mvc, 201, multipart("/api/initiatives/" + stage.initiative() + "/documents")
+                .file(new MockMultipartFile("file", "recibo.txt", "text/plain", new byte[] {'4', '0', '0'}))
+                .with(as.person(secretary))));
+
+        String paid = by(200, secretary, payments(charge), payment("400", receipt));
+
+        assertThat(JsonPath.<List<String>>read(paid, "$.may")).containsExactly("pay");
+        by(403, secretary, post("/api/charges/" + charge + "/correction"), corrected("500"));
+        by(403, secretary, post("/api/charges/" + charge + "/write-off"), "{\"data\":{\"grounds\":\"Cerró\"}}");
     }
 
     @Test

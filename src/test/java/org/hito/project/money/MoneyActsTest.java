@@ -128,13 +128,13 @@ class MoneyActsTest {
                 Map.of("promised", () -> promised("INITIATIVE"), "received", () -> received(project.toString()));
 
         people.forEach((role, person) -> {
-            boolean team = List.of("director", "professional").contains(role);
+            boolean team = List.of("director", "professional", "secretary").contains(role);
             contributions.forEach(
                     (state, made) -> assertThat(offered(made.get(), person).isEmpty())
                             .as(role + " " + state)
                             .isEqualTo(!team));
             assertThat(spendsOfProject(person)).as(role).isEqualTo(team);
-            assertThat(records(person)).as(role).isEqualTo(team);
+            assertThat(records(person)).as(role).isEqualTo(team && !role.equals("secretary"));
         });
 
         List<String> before = contributions.values().stream().map(Supplier::get).toList();
