@@ -1,6 +1,7 @@
 package org.hito.results.measurement;
 
 import java.sql.Timestamp;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -73,10 +74,15 @@ public class Measurements {
 
     /** The latest measurement of each of these indicators, by indicator. */
     public Map<UUID, Measurement> latest(Collection<UUID> indicators) {
+        return latest(indicators, LocalDate.MAX);
+    }
+
+    /** The latest measurement of each of these indicators up to a day, by indicator. */
+    public Map<UUID, Measurement> latest(Collection<UUID> indicators, LocalDate until) {
         return jdbc
                 .sql("SELECT its.* FROM unnest(CAST(? AS uuid[])) i (id) CROSS JOIN LATERAL (" + COUNTING
-                        + " WHERE m.indicator = i.id ORDER BY m.series DESC, m.on_day DESC LIMIT 1) its")
-                .param(indicators.toArray(UUID[]::new))
+                        + " WHERE m.indicator = i.id AND m.on_day <= ? ORDER BY m.series DESC, m.on_day DESC LIMIT 1) its")
+                .params(indicators.toArray(UUID[]::new), until)
                 .query(ROW)
                 .list()
                 .stream()

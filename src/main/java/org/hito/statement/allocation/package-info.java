@@ -1,0 +1,5 @@
+/** The rule that divides a project's shared expenses among its contributions. */
+@NullMarked
+package org.hito.statement.allocation;
+
+import org.jspecify.annotations.NullMarked;

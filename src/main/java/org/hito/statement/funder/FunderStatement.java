@@ -1,0 +1,145 @@
+package org.hito.statement.funder;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.organisation.funding.InKind;
+import org.hito.project.register.Gate;
+import org.hito.results.indicator.IndicatorSubject;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What became of one funder's contributions. It contains nothing of any other funder.
+ *
+ * @param rule the name of the rule that divides shared project expenses
+ * @param totals cash, by currency
+ * @param inKindTotals the value of contributions in kind, by currency
+ * @param initiatives those that the statement covers
+ * @param documents the evidence files; only of initiatives whose files the reader may see
+ */
+public record FunderStatement(
+        Funder funder,
+        @Nullable LocalDate from,
+        @Nullable LocalDate to,
+        String rule,
+        List<Total> totals,
+        List<Total> inKindTotals,
+        List<Account> contributions,
+        List<FundedProject> projects,
+        List<Outcome> initiatives,
+        List<Evidence> documents) {
+
+    @Schema(name = "StatementFunder")
+    public record Funder(UUID id, String name, @Nullable String taxId) {}
+
+    /** The sums of the {@link Account} fields of the same names. */
+    @Schema(name = "StatementTotal")
+    public record Total(
+            String currency,
+            BigDecimal pledged,
+            BigDecimal outstanding,
+            BigDecimal openingBalance,
+            BigDecimal received,
+            BigDecimal spent,
+            BigDecimal spentByProjects,
+            BigDecimal balance) {}
+
+    /**
+     * One contribution in the period.
+     *
+     * @param inKind null for cash
+     * @param outstanding pledged but not received by the end of the period
+     * @param balance openingBalance + received - spent - spentByProjects
+     */
+    @Schema(name = "StatementContribution")
+    public record Account(
+            UUID id,
+            UUID initiative,
+            @Nullable UUID project,
+            String purpose,
+            @Nullable InKind inKind,
+            LocalDate pledgedOn,
+            boolean signed,
+            @Nullable LocalDate validUntil,
+            List<String> evidence,
+            String currency,
+            BigDecimal pledged,
+            BigDecimal outstanding,
+            BigDecimal openingBalance,
+            BigDecimal received,
+            BigDecimal spent,
+            BigDecimal spentByProjects,
+            BigDecimal balance,
+            List<Line> lines) {}
+
+    public enum LineKind {
+        RECEIPT,
+        EXPENSE,
+        PROJECT_SHARE
+    }
+
+    /**
+     * A change of a contribution's balance.
+     *
+     * @param day for a share, it can be later than the day of its expense
+     * @param amount the funder's part of the entry; negative where a share is reversed
+     */
+    @Schema(name = "StatementLine")
+    public record Line(LineKind kind, LocalDate day, BigDecimal amount, Entry entry) {}
+
+    /** A receipt or an expense as it was recorded, with its whole amount. */
+    @Schema(name = "StatementEntry")
+    public record Entry(
+            UUID id,
+            LocalDate day,
+            BigDecimal amount,
+            String concept,
+            @Nullable String payee,
+            @Nullable String contractNumber,
+            @Nullable String invoiceNumber,
+            @Nullable String budgetLine,
+            List<String> evidence) {}
+
+    /**
+     * Amounts are in pesos.
+     *
+     * @param releases up to the end of the period
+     * @param sharedExpenses the period's expenses that were not recorded against a contribution
+     * @param unfunded the shared expenses that no funder's cash covered at the end of the period
+     */
+    @Schema(name = "StatementProject")
+    public record FundedProject(
+            UUID id,
+            UUID initiative,
+            String name,
+            int partnerFirms,
+            List<Release> releases,
+            BigDecimal sharedExpenses,
+            BigDecimal unfunded) {}
+
+    /** @param number of the decision within its project */
+    @Schema(name = "StatementRelease")
+    public record Release(int number, Gate gate, LocalDate day, BigDecimal amount) {}
+
+    /** The results of a whole initiative in the period. They are not attributed to one funder. */
+    @Schema(name = "StatementInitiative")
+    public record Outcome(UUID id, String name, int firmsServed, int servicesDelivered, List<IndicatorValue> indicators) {}
+
+    /** @param value the last measurement up to the end of the period */
+    @Schema(name = "StatementIndicator")
+    public record IndicatorValue(
+            UUID id,
+            String name,
+            IndicatorSubject subject,
+            String unit,
+            @Nullable BigDecimal baseline,
+            @Nullable BigDecimal value,
+            @Nullable LocalDate measuredOn,
+            @Nullable BigDecimal target,
+            @Nullable LocalDate targetOn) {}
+
+    @Schema(name = "StatementDocument")
+    public record Evidence(UUID id, String name, String sha256) {}
+}

@@ -1,0 +1,127 @@
+package org.hito.statement.funder;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.LoggedReads;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.organisation.register.ActorKind;
+import org.hito.platform.BadInput;
+import org.hito.platform.Ids;
+import org.hito.platform.NotFound;
+import org.hito.platform.web.Moments;
+import org.hito.project.register.Project;
+import org.hito.project.register.ProjectList;
+import org.hito.project.register.Projects;
+import org.hito.statement.allocation.AvailableCashRule;
+import org.hito.statement.funder.FunderStatement.Account;
+import org.hito.statement.funder.FunderStatement.FundedProject;
+import org.hito.statement.funder.FunderStatement.Funder;
+import org.hito.statement.funder.FunderStatement.Release;
+import org.hito.statement.funder.Ledger.Pledge;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Computes a funder's statement from the contributions that the current user may read. */
+@Component
+public class FunderStatements implements LoggedReads {
+
+    static final String NOT_FOUND = "problem.actor-not-found";
+    private static final int MAX_CONTRIBUTIONS = 500;
+
+    private final Funders funders;
+    private final LedgerQueries queries;
+    private final InitiativeOutcomes outcomes;
+    private final InitiativeAccess access;
+    private final ProjectList projectList;
+    private final Projects projects;
+    private final Moments moments;
+
+    FunderStatements(Funders funders, LedgerQueries queries, InitiativeOutcomes outcomes, InitiativeAccess access, ProjectList projectList, Projects projects, Moments moments) {
+        this.funders = funders;
+        this.queries = queries;
+        this.outcomes = outcomes;
+        this.access = access;
+        this.projectList = projectList;
+        this.projects = projects;
+        this.moments = moments;
+    }
+
+    @Override
+    public List<String> loggedPaths() {
+        return List.of("/actors/*/statement");
+    }
+
+    public FunderStatement of(String organisation, StatementScope scope) {
+        Funder funder = funders.get(Ids.of(organisation, NOT_FOUND));
+        validate(scope);
+        List<Pledge> pledges = readablePledges(funder, scope);
+        Ledger ledger = queries.ledger(pledges, ids(pledges, Pledge::project));
+        List<Account> accounts = ledger.accounts(pledges, scope);
+        return new FunderStatement(
+                funder,
+                scope.from(),
+                scope.to(),
+                AvailableCashRule.NAME,
+                Ledger.totals(accounts.stream().filter(it -> it.inKind() == null)),
+                Ledger.totals(accounts.stream().filter(it -> it.inKind() != null)),
+                accounts,
+                fundedProjects(ids(accounts, Account::project), ledger, scope),
+                outcomes.of(ids(accounts, Account::initiative), scope),
+                queries.documents(accounts.stream().flatMap(FunderStatements::evidence)));
+    }
+
+    private void validate(StatementScope scope) {
+        if (scope.from() != null && scope.to() != null && scope.from().isAfter(scope.to())) {
+            throw new BadInput("problem.days-backwards", moments.day(scope.from()), moments.day(scope.to()));
+        }
+        if (scope.initiative() != null) {
+            access.visible(scope.initiative());
+        }
+    }
+
+    private List<Pledge> readablePledges(Funder funder, StatementScope scope) {
+        List<Pledge> pledges = queries.pledges(funder.id(), scope, MAX_CONTRIBUTIONS + 1);
+        if (pledges.size() > MAX_CONTRIBUTIONS) {
+            throw new BadInput("problem.statement-too-long", MAX_CONTRIBUTIONS);
+        }
+        Set<UUID> seen = projectList.seen(ids(pledges, Pledge::project));
+        List<Pledge> readable = pledges.stream().filter(it -> it.project() == null || seen.contains(it.project())).toList();
+        if (readable.size() < scope.chosen().size()) {
+            throw new NotFound("problem.contribution-not-found");
+        }
+        return readable;
+    }
+
+    private List<FundedProject> fundedProjects(Set<UUID> ids, Ledger ledger, StatementScope scope) {
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        Map<UUID, List<Release>> releases = queries.releases(ids);
+        return projects.all(ids).stream()
+                .sorted(Comparator.comparing(Project::proposedAt))
+                .map(project -> new FundedProject(
+                        project.id(),
+                        project.initiative(),
+                        project.name(),
+                        (int) project.partners().stream().filter(it -> it.kind() == ActorKind.FIRM).count(),
+                        releases.getOrDefault(project.id(), List.of()).stream().filter(it -> scope.reaches(it.day())).toList(),
+                        ledger.sharedExpenses(project.id(), scope),
+                        ledger.unfunded(project.id(), scope)))
+                .toList();
+    }
+
+    private static Stream<String> evidence(Account account) {
+        return Stream.concat(account.evidence().stream(), account.lines().stream().flatMap(it -> it.entry().evidence().stream()));
+    }
+
+    private static <T> Set<UUID> ids(List<T> rows, Function<T, @Nullable UUID> id) {
+        return rows.stream().map(id).filter(Objects::nonNull).collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,70 @@
+package org.hito.statement.funder;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.Cursor;
+import org.hito.platform.NotFound;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.platform.Rows;
+import org.hito.platform.past.Past;
+import org.hito.statement.funder.FunderStatement.Funder;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Finds the organisations that have a statement. */
+@Component
+public class Funders {
+
+    public record Named(UUID id, String name) {}
+
+    private final JdbcClient jdbc;
+    private final InitiativeAccess access;
+    private final Organisations organisations;
+    private final Past past;
+
+    Funders(JdbcClient jdbc, InitiativeAccess access, Organisations organisations, Past past) {
+        this.jdbc = jdbc;
+        this.access = access;
+        this.organisations = organisations;
+        this.past = past;
+    }
+
+    /** The funders of the initiatives that the current user works in or audits, by name. */
+    public PageOf<Named> page(@Nullable UUID initiative, @Nullable String after) {
+        Cursor cursor = Cursor.parse(after, 1);
+        List<Named> rows = access.bindAtWork(jdbc.sql(
+                        """
+                        SELECT o.id, o.name FROM organisation_view o
+                        WHERE %s AND EXISTS (
+                          SELECT 1 FROM contribution_now c JOIN initiative_view i ON i.id = c.initiative
+                          WHERE c.organisation = o.id AND c.withdrawn_at IS NULL AND %s %s) %s
+                        ORDER BY o.name_key, o.id LIMIT :rows
+                        """
+                                .formatted(
+                                        InitiativeAccess.SEES_ANY,
+                                        InitiativeAccess.SEEN,
+                                        initiative == null ? "" : "AND i.id = :initiative",
+                                        cursor == null ? "" : "AND (o.name_key, o.id) > (SELECT name_key, id FROM organisation_view WHERE id = :after)")))
+                .param("initiative", initiative)
+                .param("after", cursor == null ? null : cursor.id(0))
+                .param("rows", PageLimit.DEFAULT + 1)
+                .query(Rows.of(Named.class))
+                .list();
+        return PageOf.cut(rows, PageLimit.DEFAULT, it -> Cursor.of(it.id()));
+    }
+
+    /** The organisation, or the one that it was merged into. It is not found for a user who reads the money of no initiative. */
+    Funder get(UUID id) {
+        if (!access.bind(jdbc.sql("SELECT " + InitiativeAccess.SEES_ANY)).query(Boolean.class).single()) {
+            throw new NotFound(FunderStatements.NOT_FOUND);
+        }
+        Organisation found = past.there("organisation", "id", id, () -> organisations.known(organisations.mergedInto(id).orElse(id)));
+        return new Funder(found.id(), found.name(), Objects.toString(found.taxId(), null));
+    }
+}

@@ -1,0 +1,23 @@
+/** Statements that show a funder what became of its contributions. They are computed on request and never stored. */
+@ApplicationModule(
+        allowedDependencies = {
+            "audit",
+            "audit :: *",
+            "dashboard",
+            "document",
+            "firms :: *",
+            "identity :: *",
+            "initiative",
+            "organisation :: *",
+            "platform",
+            "project :: *",
+            "results :: *"
+        })
+@ApiTag(ApiSubject.FUNDING)
+@NullMarked
+package org.hito.statement;
+
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;
