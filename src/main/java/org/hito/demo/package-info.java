@@ -3,6 +3,7 @@
  */
 @ApplicationModule(
         allowedDependencies = {
+            "assessment :: *",
             "command",
             "council",
             "council :: *",

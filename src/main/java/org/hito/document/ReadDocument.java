@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.database.StoredBytes;
 import org.springframework.beans.factory.ObjectProvider;
@@ -42,13 +43,26 @@ public class ReadDocument {
     @Transactional(readOnly = true)
     public DocumentView view(String id) {
         DocumentView document = documents.find(id).orElseThrow(() -> new NotFound("problem.document-not-found"));
+        requireRead(document);
+        return document;
+    }
+
+    public boolean mayRead(DocumentView document) {
+        try {
+            requireRead(document);
+            return true;
+        } catch (NotAllowed | NotFound denied) {
+            return false;
+        }
+    }
+
+    private void requireRead(DocumentView document) {
         if (grants.stream().anyMatch(it -> it.mayRead(document))) {
-            return document;
+            return;
         }
         Initiative initiative = access.visible(document.initiative());
         InitiativeAccess.Sight sight = access.sight(initiative);
         rules.forEach(it -> it.check(document, sight));
-        return document;
     }
 
     /** The stored content with the hash that the audit log recorded for it. */

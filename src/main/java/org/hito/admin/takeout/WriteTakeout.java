@@ -103,6 +103,7 @@ class WriteTakeout {
         rows.query(
                 """
                 SELECT 'logos/' || name AS name, content FROM community_logo_view
+                UNION ALL SELECT 'questionnaires/' || scheme || '.yaml', content FROM assessment_questionnaire
                 UNION ALL SELECT 'models/' || release || '/' || name, content FROM modelling_file ORDER BY name
                 """,
                 (RowCallbackHandler) row -> within(() -> {

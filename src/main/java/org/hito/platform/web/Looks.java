@@ -37,6 +37,8 @@ class Looks {
             Map.entry("LAPSED", new Look("alarm", "warm")),
             Map.entry("SHOWN", new Look("hourglass", "brand")),
             Map.entry("MET", new Look("circle-check", "good")),
+            Map.entry("NOT_MET", new Look("circle-x", "bad")),
+            Map.entry("NEEDS_JUDGEMENT", new Look("scale", "brand")),
             Map.entry("WAIVED", new Look("circle-minus", "quiet")),
             Map.entry("LEFT", new Look("archive", "quiet")),
             Map.entry("DROPPED", new Look("archive", "quiet")),

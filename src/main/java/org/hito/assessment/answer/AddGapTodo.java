@@ -1,0 +1,114 @@
+package org.hito.assessment.answer;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.time.LocalDate;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.assessment.questionnaire.Questionnaire;
+import org.hito.audit.Trail;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeLocks;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.teamwork.AddTodo;
+import org.hito.workflow.teamwork.Todo;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A team member turns an item into an ordinary to-do, unless the item already has an open one. */
+@CommandRoute(
+        name = "add-gap-todo",
+        summary = "Turn an item of an assessment into a to-do",
+        page = "/initiatives/{id}/assessments/{scheme}/items/{item}/todo",
+        status = HttpStatus.CREATED,
+        optionalBody = true,
+        errors = CommandRoute.Errors.ALL,
+        notice = "todo.added")
+public class AddGapTodo implements InputCommand<AddGapTodo.Subject, AddGapTodo.GapTodoInput, Todo>, SubjectLoader<AddGapTodo.Subject> {
+
+    public static final int DAYS_TO_DO = 30;
+
+    public record Subject(Initiative initiative, Questionnaire questionnaire, Questionnaire.Item item) {}
+
+    /** By default, the to-do goes to the current user and is due in {@link #DAYS_TO_DO} days. */
+    public record GapTodoInput(@Schema(format = "uuid") @Nullable String assignee, @Schema(format = "date") @Nullable String due) {}
+
+    private final Assessor assessor;
+    private final Gaps gaps;
+    private final AddTodo addTodo;
+    private final FormCommands forms;
+    private final InitiativeLocks locks;
+    private final AnswerTexts texts;
+    private final Trail trail;
+    private final CurrentActor actor;
+    private final CommunityCalendar calendar;
+
+    AddGapTodo(Assessor assessor, Gaps gaps, AddTodo addTodo, FormCommands forms, InitiativeLocks locks, AnswerTexts texts, Trail trail, CurrentActor actor, CommunityCalendar calendar) {
+        this.assessor = assessor;
+        this.gaps = gaps;
+        this.addTodo = addTodo;
+        this.forms = forms;
+        this.locks = locks;
+        this.texts = texts;
+        this.trail = trail;
+        this.actor = actor;
+        this.calendar = calendar;
+    }
+
+    @Override
+    public Subject find(Target target) {
+        Assessor.Selection selection = assessor.select(target.text("id"), target.text("scheme"));
+        return new Subject(selection.initiative(), selection.questionnaire(), selection.questionnaire().item(target.text("item")));
+    }
+
+    @Override
+    public Subject lock(Target target) {
+        Subject subject = find(target);
+        locks.lock(subject.initiative.id());
+        return subject;
+    }
+
+    @Override
+    public String page(Subject it) {
+        return "/initiatives/%s/assessments/%s/items/%s".formatted(it.initiative.id(), it.questionnaire.id(), it.item.id());
+    }
+
+    @Override
+    public Permission permission(Subject it) {
+        AssessmentItem.GapTodo existing = gaps.todosByItem(it.initiative.id(), it.questionnaire.id()).get(it.item.id());
+        return addTodo.permission(it.initiative)
+                .unless(existing != null && !existing.done(), () -> StateMoved.slip("problem.assessment-todo-exists"));
+    }
+
+    @Override
+    public Todo execute(Subject it, GapTodoInput input, InputCheck check) {
+        LocalDate due = Objects.requireNonNullElse(check.optionalDay("due", input.due()), calendar.today().plusDays(DAYS_TO_DO));
+        check.validate();
+        ObjectNode form = JsonNodeFactory.instance
+                .objectNode()
+                .put("title", it.item.title().translated())
+                .put("details", texts.text("assessment.todo.details", it.questionnaire.title().translated(), it.item.description().translated()))
+                .put("assignee", Objects.requireNonNullElse(input.assignee(), actor.person().toString()))
+                .put("due", due.toString());
+        Todo todo = forms.submit(AddTodo.class, it.initiative.id(), form);
+        Gaps.Gap gap = new Gaps.Gap(UUID.randomUUID(), it.questionnaire.id(), it.item.id(), todo);
+        gaps.add(gap);
+        trail.record(GapRecords.TYPE.entry(GapRecords.ASSIGNED, gap));
+        return todo;
+    }
+
+    @Override
+    public String location(Todo todo) {
+        return addTodo.location(todo);
+    }
+}

@@ -1,0 +1,34 @@
+package org.hito.assessment.questionnaire;
+
+import java.util.Locale;
+import java.util.UUID;
+
+/** The pages that an item can offer as evidence. Each opens for the team and for auditors in every phase. */
+public enum LinkedPage {
+    ACTORS("menu.initiative.actors"),
+    COMMITMENTS("commitment.title"),
+    CONTINUITY("menu.initiative.continuity"),
+    COUNCIL("council.decisions.title"),
+    DIRECTION("menu.initiative.team"),
+    DOSSIER("menu.initiative.dossier"),
+    FUNDING("menu.initiative.funding"),
+    NEEDS("menu.initiative.needs"),
+    PROJECTS("InitiativeSection.PROJECTS"),
+    REPRESENTATION("menu.initiative.representation"),
+    RESULTS("menu.initiative.indicators"),
+    SERVICES("menu.services");
+
+    private final String label;
+
+    LinkedPage(String label) {
+        this.label = label;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    public String path(UUID initiative) {
+        return "/initiatives/" + initiative + "/" + name().toLowerCase(Locale.ROOT);
+    }
+}

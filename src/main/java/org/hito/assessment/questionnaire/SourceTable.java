@@ -1,0 +1,44 @@
+package org.hito.assessment.questionnaire;
+
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.hito.audit.record.LiveColumn.Type;
+import org.hito.integration.table.CitedRow;
+import org.springframework.context.MessageSourceResolvable;
+
+/** A live table as questionnaires use it. It has no label columns, because a result must not depend on the reader's language. */
+public record SourceTable(String name, Map<String, Column> columns) {
+
+    public static final String CURRENCY = "currency";
+
+    /** @param codes the message key of each allowed constant; empty for any other column */
+    public record Column(String name, Type type, MessageSourceResolvable description, Map<String, String> codes) {
+
+        public boolean isDate() {
+            return type == Type.DATE || type == Type.DATETIME;
+        }
+    }
+
+    public boolean has(String column) {
+        return columns.containsKey(column);
+    }
+
+    public Column column(String column) {
+        return Objects.requireNonNull(columns.get(column));
+    }
+
+    /** The first date column. */
+    public Optional<String> dateColumn() {
+        return columns.values().stream().filter(Column::isDate).map(Column::name).findFirst();
+    }
+
+    Comparator<CitedRow> newestFirst() {
+        String date = dateColumn().orElse("");
+        // Dates and times sort correctly in their ISO form.
+        return Comparator.comparing((CitedRow it) -> Objects.toString(it.get(date), ""))
+                .reversed()
+                .thenComparing(CitedRow::id);
+    }
+}

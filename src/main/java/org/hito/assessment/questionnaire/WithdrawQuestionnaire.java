@@ -1,0 +1,39 @@
+package org.hito.assessment.questionnaire;
+
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
+import org.hito.command.None;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.springframework.http.HttpStatus;
+
+/** An administrator withdraws a loaded questionnaire. Its to-dos remain. */
+@CommandRoute(
+        name = "withdraw-questionnaire",
+        summary = "Withdraw a questionnaire",
+        page = "/questionnaires/{scheme}/withdraw",
+        api = "DELETE /api/questionnaires/{scheme}",
+        status = HttpStatus.NO_CONTENT,
+        notice = "questionnaire.withdrawn")
+@Irreversible("confirm.withdraw-questionnaire")
+public class WithdrawQuestionnaire implements ButtonCommand<QuestionnaireSummary, None> {
+
+    private final Questionnaires questionnaires;
+
+    WithdrawQuestionnaire(Questionnaires questionnaires) {
+        this.questionnaires = questionnaires;
+    }
+
+    @Override
+    public Permission permission(QuestionnaireSummary questionnaire) {
+        return questionnaires.changePermission()
+                .unless(questionnaire.builtIn(), () -> StateMoved.slip("problem.questionnaire-built-in"));
+    }
+
+    @Override
+    public None execute(QuestionnaireSummary questionnaire) {
+        questionnaires.withdraw(questionnaire.id());
+        return None.NONE;
+    }
+}

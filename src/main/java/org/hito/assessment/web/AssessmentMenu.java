@@ -1,0 +1,25 @@
+package org.hito.assessment.web;
+
+import org.hito.assessment.questionnaire.Questionnaires;
+import org.hito.identity.Role;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
+import org.hito.platform.MenuEntry;
+import org.hito.platform.MenuSection;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Navigation links to assessments and questionnaires. */
+@Configuration(proxyBeanMethods = false)
+class AssessmentMenu {
+
+    @Bean
+    SectionPage assessmentsSectionPage() {
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 75, "assessment.list", "/assessments").when(SectionPage.Reader::seesWork);
+    }
+
+    @Bean
+    MenuEntry questionnairesMenuEntry() {
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 45, "questionnaire.list", Questionnaires.PAGE).onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
+    }
+}

@@ -1,0 +1,42 @@
+package org.hito.demo;
+
+import java.time.LocalDate;
+import java.util.List;
+import org.hito.assessment.answer.AddGapTodo;
+import org.hito.assessment.questionnaire.Questionnaires;
+import org.hito.command.Commands;
+import org.hito.command.Target;
+import org.hito.demo.DatedActs.Act;
+import org.springframework.context.annotation.Profile;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.stereotype.Component;
+
+/** An invented funder's questionnaire, and a to-do for one of its gaps. */
+@Component
+@Profile("demo")
+class DemoAssessment implements DemoFeature {
+
+    private final Questionnaires questionnaires;
+    private final Commands commands;
+    private final DemoInitiatives initiatives;
+    private final DemoActs acts;
+
+    DemoAssessment(Questionnaires questionnaires, Commands commands, DemoInitiatives initiatives, DemoActs acts) {
+        this.questionnaires = questionnaires;
+        this.commands = commands;
+        this.initiatives = initiatives;
+        this.acts = acts;
+    }
+
+    @Override
+    public List<Act> acts(LocalDate today) {
+        return List.of(
+                new Act("admin", today.minusDays(200), () -> questionnaires.load(new ClassPathResource("questionnaires/example.yaml"))),
+                new Act("director", today.minusDays(6), this::assignGap));
+    }
+
+    private void assignGap() {
+        Target item = Target.of(initiatives.named("Energía Eléctrica")).with("scheme", "fondo-regional").with("item", "empresas");
+        commands.run(AddGapTodo.class, item, new AddGapTodo.GapTodoInput(acts.id("professional").toString(), null));
+    }
+}
