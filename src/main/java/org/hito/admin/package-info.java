@@ -4,6 +4,7 @@
  */
 @ApplicationModule(
         allowedDependencies = {
+            "assessment",
             "audit",
             "audit :: *",
             "command",

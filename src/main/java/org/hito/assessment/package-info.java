@@ -12,7 +12,7 @@
             "platform",
             "workflow :: *"
         })
-@Tables(owned = {"assessment_*"})
+@Tables(owned = {"assessment_*"}, published = "assessment_questionnaire")
 @ApiTag(ApiSubject.ASSESSMENTS)
 @NullMarked
 package org.hito.assessment;

@@ -57,13 +57,16 @@ public final class ReadablePaths {
                 .flatMap(it -> it.getPatternValues().stream())
                 .filter(it -> !it.startsWith("/v3/") && !it.startsWith("/swagger"))
                 // papers that programs are given too, by the same class
-                .filter(it -> !it.matches("/(?!api/).*(proof\\.zip|dossier\\.pdf)"))
+                .filter(it -> !it.matches("/(?!api/).*(evidence\\.zip|proof\\.zip|dossier\\.pdf)"))
                 .forEach(it -> paths.addAll(filled(it)));
         assertThat(paths).hasSizeGreaterThan(200);
         return paths;
     }
 
     private List<String> filled(String pattern) {
+        if (pattern.contains("{scheme}")) {
+            return filled(pattern.replace("{scheme}", "fondo-regional").replace("{item}", "plan"));
+        }
         if (pattern.contains("/diagram/{process}")) {
             return things("initiatives").stream()
                     .flatMap(it -> steps(it, pattern).stream())
@@ -84,7 +87,7 @@ public final class ReadablePaths {
             }
         }
         // what prints all papers of its thing does so alike for each
-        boolean papers = pattern.matches(".*(proof\\.zip|dossier\\.pdf|history\\.(csv|json))");
+        boolean papers = pattern.matches(".*(evidence\\.zip|proof\\.zip|dossier\\.pdf|history\\.(csv|json))");
         // every table is read as CSV, which has all rows; the other formats show the same
         boolean sameRows = first.equals("tables") && !pattern.equals("/tables/{name}.csv");
         int most = papers || sameRows ? 1 : filled.size();
