@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -25,6 +26,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.hito.assessment.questionnaire.LinkedPage;
 import org.hito.assessment.questionnaire.SourceTables;
+import org.hito.audit.Difference;
+import org.hito.audit.RecordCheck;
 import org.hito.audit.record.LiveTables;
 import org.hito.creation.phase.CreationScene;
 import org.hito.integration.table.CitedRow;
@@ -38,8 +41,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -213,6 +218,19 @@ class AssessmentTest {
 
         send(204, admin, delete("/api/questionnaires/" + scheme));
         send(404, stage.director(), get(path));
+    }
+
+    @Test
+    void aFileThatIsChangedInTheDatabaseIsDetected(@Autowired RecordCheck check, @Autowired JdbcClient jdbc, @Autowired TransactionTemplate transaction) {
+        addTodo("one");
+        transaction.executeWithoutResult(status -> {
+            status.setRollbackOnly();
+            jdbc.sql("UPDATE assessment_questionnaire SET content = 'changed' WHERE scheme = ?").param(scheme).update();
+
+            assertThat(check.differences(it -> Set.of("questionnaire", "assessment-gap").contains(it.name())))
+                    .extracting(Difference::field)
+                    .containsExactly("questionnaireHash");
+        });
     }
 
     private static String result(JsonNode item) {

@@ -3,13 +3,13 @@ package org.hito.assessment.answer;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.assessment.answer.AssessmentItem.Evidence;
 import org.hito.assessment.questionnaire.ItemMeasure;
@@ -83,16 +83,17 @@ class AnswerTexts {
     }
 
     /** The item's links, and then its records. */
-    Stream<Evidence> evidence(UUID initiative, Questionnaire.Item item, List<CitedRow> cited, ZonedDateTime today) {
+    Stream<Evidence> evidence(UUID initiative, Questionnaire.Item item, RowQuery.Result result) {
         Stream<Evidence> links = item.links().stream().map(it -> new Evidence(text(it.label()), it.path(initiative), null));
         RowQuery query = item.query();
         if (query == null) {
             return links;
         }
         List<Column> columns = shownColumns(query);
-        return Stream.concat(links, cited.stream().map(row -> {
+        return Stream.concat(links, IntStream.range(0, result.cited().size()).mapToObj(index -> {
+            CitedRow row = result.cited().get(index);
             String label = label(row, columns, query);
-            return new Evidence(query.counts(row, today) ? label : text("assessment.not-counted", label), row.path(), row.id());
+            return new Evidence(index < result.counted() ? label : text("assessment.not-counted", label), row.path(), row.id());
         }));
     }
 

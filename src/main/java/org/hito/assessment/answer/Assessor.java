@@ -107,9 +107,9 @@ public class Assessor {
                 .forEach((name, items) -> {
                     TableRows table = name.map(it -> read(it, initiative)).orElse(new TableRows(List.of(), null));
                     for (Item item : items) {
-                        RowQuery.Result result = item.query() == null ? new RowQuery.Result(List.of(), null) : item.query().run(table.rows, today);
+                        RowQuery.Result result = item.query() == null ? RowQuery.Result.EMPTY : item.query().run(table.rows, today);
                         onCited.accept(item, result.cited());
-                        List<Evidence> evidence = texts.evidence(initiative, item, result.cited(), today).limit(maxEvidence).toList();
+                        List<Evidence> evidence = texts.evidence(initiative, item, result).limit(maxEvidence).toList();
                         answers.put(item.id(), describe(item, result, table.problem, evidence, todos.get(item.id())));
                     }
                 });

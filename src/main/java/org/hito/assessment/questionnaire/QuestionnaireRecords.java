@@ -3,6 +3,7 @@ package org.hito.assessment.questionnaire;
 import java.util.List;
 import java.util.Set;
 import org.hito.audit.Comparison;
+import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
@@ -35,6 +36,7 @@ class QuestionnaireRecords implements RecordDeclaration {
         return List.of(RecordType.of(NAME, "assessment_questionnaire")
                 .events(LOADED, WITHDRAWN)
                 .page(Questionnaires.PAGE)
+                .shownOn(PageContent.list(Questionnaires.PAGE, NAME))
                 .notSearchable("Questionnaires are settings, and one page lists them all")
                 .comparedBy(this::comparisons));
     }
@@ -46,7 +48,7 @@ class QuestionnaireRecords implements RecordDeclaration {
                 List.of("questionnaireId"),
                 List.of("questionnaireTitle", "questionnaireEnglishTitle", "questionnaireHash", "questionnaireWithdrawn"),
                 Comparison.Match.LAST,
-                rows.of(Questionnaires.PAGE, "id", "SELECT id, " + FIELDS + " FROM assessment_questionnaire"),
+                rows.of(Questionnaires.PAGE + "#{id}", "id", "SELECT id, " + FIELDS + " FROM assessment_questionnaire"),
                 Comparison.Reading::unlessErased));
     }
 }

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -32,19 +33,21 @@ public record RowQuery(
 
     private static final BigDecimal MONTHS_PER_YEAR = BigDecimal.valueOf(12);
 
-    /** @param cited the newest first */
-    public record Result(List<CitedRow> cited, @Nullable BigDecimal value) {}
+    /** @param cited begins with the {@code counted} records; both parts have the newest first */
+    public record Result(List<CitedRow> cited, int counted, @Nullable BigDecimal value) {
 
-    public Result run(List<CitedRow> rows, ZonedDateTime now) {
-        List<CitedRow> cited = rows.stream()
-                .filter(it -> passes(it, where, now) && (column == null || it.get(column) != null))
-                .sorted(table.newestFirst())
-                .toList();
-        return new Result(cited, cited.isEmpty() || measure == null ? null : value(measure, cited, now));
+        public static final Result EMPTY = new Result(List.of(), 0, null);
     }
 
-    public boolean counts(CitedRow row, ZonedDateTime now) {
-        return passes(row, matching, now);
+    public Result run(List<CitedRow> rows, ZonedDateTime now) {
+        List<CitedRow> counted = new ArrayList<>();
+        List<CitedRow> others = new ArrayList<>();
+        rows.stream()
+                .filter(it -> passes(it, where, now) && (column == null || it.get(column) != null))
+                .sorted(table.newestFirst())
+                .forEachOrdered(it -> (passes(it, matching, now) ? counted : others).add(it));
+        List<CitedRow> cited = Stream.concat(counted.stream(), others.stream()).toList();
+        return new Result(cited, counted.size(), cited.isEmpty() || measure == null ? null : value(measure, counted, cited, now));
     }
 
     /** Whether the measure calculates with amounts of money. */
@@ -65,8 +68,7 @@ public record RowQuery(
                 .findFirst();
     }
 
-    private @Nullable BigDecimal value(ItemMeasure kind, List<CitedRow> cited, ZonedDateTime now) {
-        List<CitedRow> counted = cited.stream().filter(it -> counts(it, now)).toList();
+    private @Nullable BigDecimal value(ItemMeasure kind, List<CitedRow> counted, List<CitedRow> cited, ZonedDateTime now) {
         BigDecimal count = BigDecimal.valueOf(counted.size());
         return switch (kind) {
             case COUNT -> count;

@@ -6,7 +6,9 @@ import java.util.Objects;
 import java.util.Optional;
 import org.hito.audit.record.LiveColumn.Type;
 import org.hito.integration.table.CitedRow;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSourceResolvable;
+import org.springframework.util.comparator.Comparators;
 
 /** A live table as questionnaires use it. It has no label columns, because a result must not depend on the reader's language. */
 public record SourceTable(String name, Map<String, Column> columns) {
@@ -36,8 +38,7 @@ public record SourceTable(String name, Map<String, Column> columns) {
 
     Comparator<CitedRow> newestFirst() {
         String date = dateColumn().orElse("");
-        // Dates and times sort correctly in their ISO form.
-        return Comparator.comparing((CitedRow it) -> Objects.toString(it.get(date), ""))
+        return Comparator.<CitedRow, @Nullable Object>comparing(it -> it.get(date), Comparators.nullsLow())
                 .reversed()
                 .thenComparing(CitedRow::id);
     }

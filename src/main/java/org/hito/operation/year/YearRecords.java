@@ -51,7 +51,7 @@ public class YearRecords implements RecordDeclaration {
                         .visibleIf(scope -> seesYear(scope, "it.initiative"))
                         .initiative("it.initiative")
                         .integer("year", "it.year")
-                        .code("status", "it.status", "status", YearStatus.values())
+                        .code("status", "it.status", "operation.status", YearStatus.values())
                         .time("approvedAt", "it.approved_at")
                         .time("closedAt", "it.closed_at"))
                 .liveTable(ActionLiveTable.of())

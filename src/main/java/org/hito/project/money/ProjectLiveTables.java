@@ -42,6 +42,11 @@ final class ProjectLiveTables {
                         "contribution_now it LEFT JOIN project pr ON pr.id = it.project",
                         "/contributions/{it.id}")
                 .where("it.withdrawn_at IS NULL")
+                .files(
+                        """
+                        concat(it.evidence, (SELECT string_agg(m.evidence::text, '') FROM contribution_movement_view m
+                                             WHERE m.contribution = it.id AND NOT m.undone))
+                        """)
                 .visibleIf(scope -> seesContribution(scope, access, "it"))
                 .initiative("it.initiative")
                 .reference("project", "it.project", "pr.name")
@@ -72,6 +77,7 @@ final class ProjectLiveTables {
                         """,
                         "/contributions/{c.id}")
                 .where("it.kind = 'RECEIVED' AND NOT it.undone")
+                .files("it.evidence")
                 .visibleIf(scope -> seesContribution(scope, access, "c"))
                 .initiative("c.initiative")
                 .reference("project", "c.project", "pr.name")
@@ -93,11 +99,11 @@ final class ProjectLiveTables {
                         "expenses",
                         """
                         (SELECT id, project, contribution, spent_on AS day, concept, payee, contract_number, invoice_number, budget_line,
-                             purpose, CAST(amount AS numeric), true AS counts
+                             evidence::text, purpose, CAST(amount AS numeric), true AS counts
                            FROM project_spending
                          UNION ALL
                          SELECT id, CAST(NULL AS uuid), contribution, day, concept, payee, contract_number, invoice_number, budget_line,
-                             CAST(NULL AS text), amount, kind = 'SPENT' AND NOT undone
+                             evidence::text, CAST(NULL AS text), amount, kind = 'SPENT' AND NOT undone
                            FROM contribution_movement_view) it
                         LEFT JOIN contribution_view c ON c.id = it.contribution
                         LEFT JOIN project pr ON pr.id = coalesce(it.project, c.project)
@@ -107,6 +113,7 @@ final class ProjectLiveTables {
                         "it.counts AND (it.project IS NOT NULL OR (SELECT 1 FROM project_spending s WHERE s.id = it.id) IS NULL)")
                 .visibleIf(scope -> "CASE WHEN it.project IS NULL THEN %s ELSE %s END"
                         .formatted(seesContribution(scope, access, "c"), access.searchCondition(scope, "it.project")))
+                .files("it.evidence")
                 .initiative("coalesce(pr.initiative, c.initiative)")
                 .reference("project", "pr.id", "pr.name")
                 .reference("contribution", "c.id", "c.purpose")

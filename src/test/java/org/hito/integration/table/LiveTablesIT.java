@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.assessment.questionnaire.SourceTables;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.LiveTables;
 import org.hito.identity.TokenScope;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.Csv;
+import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.ValidatesResponses;
@@ -159,6 +161,23 @@ class LiveTablesIT {
                     .contains("budget|true", "outside|false");
             assertSameMoney("council1");
         });
+    }
+
+    @Test
+    void theTablesAnswerTheEuropeanIndicators() {
+        String energy = jdbc.queryForObject("SELECT id::text FROM initiative WHERE name LIKE 'Energía%'", String.class);
+        String path = "/api/initiatives/" + energy + "/assessments/";
+        List<JsonNode> items = list("secretary", path + "ecei");
+
+        assertThat(items).isEqualTo(list("auditor", path + "ecei")).filteredOn(it -> it.path("value").isNumber()).hasSizeGreaterThan(20);
+        assertThat(values(list("secretary", path + "fondo-regional"), "state todo/done")).contains("MET|", "NOT_MET|false");
+    }
+
+    @Test
+    void thePageOfARowOpensSoThatAssessmentsCanCiteIt(@Autowired SourceTables citable) {
+        assertThat(citable.byName().keySet().stream().flatMap(it -> values(rows("secretary", it), "url").stream().limit(1)))
+                .hasSizeGreaterThan(20)
+                .allSatisfy(url -> Answer.of(mvc, 200, get(url).with(as.visitor("secretary"))));
     }
 
     @Test
