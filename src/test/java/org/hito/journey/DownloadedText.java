@@ -11,11 +11,11 @@ import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 
 /** The text of a response, including the text inside PDFs, workbooks and ZIP archives. */
-final class DownloadedText {
+public final class DownloadedText {
 
     private DownloadedText() {}
 
-    static String of(byte[] content) throws IOException {
+    public static String of(byte[] content) throws IOException {
         String plain = new String(content, StandardCharsets.UTF_8);
         if (plain.startsWith("PK")) {
             return unzipped(content);

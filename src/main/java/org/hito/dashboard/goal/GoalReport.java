@@ -41,6 +41,11 @@ public class GoalReport {
         return active.isEmpty() ? List.of() : group(active, ids);
     }
 
+    /** The same for all of the user's initiatives. */
+    public List<GoalProgress> all() {
+        return of(initiatives.visible());
+    }
+
     /** The same for one page of the user's initiatives. */
     public PageOf<GoalProgress> page(@Nullable String after, int limit) {
         return initiatives.page(InitiativeList.Filter.ALL, after, limit).map(InitiativeList.Row::id).with(this::of);

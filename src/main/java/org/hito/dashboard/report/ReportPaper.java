@@ -5,10 +5,11 @@ import static org.hito.dashboard.report.ReportRows.rows;
 
 import java.time.Clock;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -94,22 +95,42 @@ public class ReportPaper {
     }
 
     public byte[] print(List<Chapter> chapters, List<GoalProgress> goals, LocalDate from, LocalDate to) {
-        Locale language = LocaleContextHolder.getLocale();
         ExecutiveSummary summary = ExecutiveSummary.of(chapters);
-        Map<String, Object> values = Map.of(
-                "language", language.getLanguage(),
-                "title", text.get("report.title", community.name()),
+        List<Part> parts = new ArrayList<>(chapters.stream().map(this::part).toList());
+        if (!goals.isEmpty()) {
+            parts.add(new Part(text.get("goal.list"), cell(ReportRows.BLANK), "", goalTables(goals)));
+        }
+        PdfSheet sheet = sheet(Map.of(
                 "period", text.get("report.period", text.format(calendar.today()), text.format(from), text.format(to)),
-                "colour", community.onPaper().hex(),
-                "owner", community.name(),
-                "logo", logos.asAddress(community.logo()),
+                "frontTitle", text.get("report.summary"),
                 "front", List.of(statuses(summary), totals(summary), pending(summary)),
                 "bars", summary.bars().stream().map(this::bar).toList(),
-                "parts", Stream.concat(chapters.stream().map(this::part), goalPart(goals).stream()).toList());
+                "parts", parts));
         return printer.print(
-                new PdfSheet("report/report-paper", values, language, UUID.randomUUID(), clock.instant()),
+                sheet,
                 page -> progress.tell(GatherReport.LOADED
                         + DRAWING * Math.min(page, chapters.size()) / Math.max(1, chapters.size())));
+    }
+
+    /** Only the part on regional goals. */
+    public byte[] print(List<GoalProgress> goals) {
+        return printer.print(sheet(Map.of(
+                "period", text.get("goal.as-of", text.format(calendar.today())),
+                "frontTitle", text.get("goal.list"),
+                "front", goalTables(goals),
+                "bars", List.of(),
+                "parts", List.of())));
+    }
+
+    private PdfSheet sheet(Map<String, Object> body) {
+        Locale language = LocaleContextHolder.getLocale();
+        Map<String, Object> values = new HashMap<>(body);
+        values.put("language", language.getLanguage());
+        values.put("title", text.get("report.title", community.name()));
+        values.put("colour", community.onPaper().hex());
+        values.put("owner", community.name());
+        values.put("logo", logos.asAddress(community.logo()));
+        return new PdfSheet("report/report-paper", values, language, UUID.randomUUID(), clock.instant());
     }
 
     private Table statuses(ExecutiveSummary summary) {
@@ -182,16 +203,13 @@ public class ReportPaper {
         return new Part(initiative.name(), cell(overall), note, tables);
     }
 
-    private Optional<Part> goalPart(List<GoalProgress> goals) {
-        if (goals.isEmpty()) {
-            return Optional.empty();
-        }
-        Table progress = table(text.get("goal.progress"), GoalRows.PROGRESS, goalRows.progress(goals), "");
+    private List<Table> goalTables(List<GoalProgress> goals) {
+        String note = text.get(goals.isEmpty() ? "goal.none" : "goal.scope");
+        Table overview = table(text.get("goal.progress"), GoalRows.PROGRESS, goalRows.progress(goals), note);
         Stream<Table> work = goals.stream()
                 .filter(it -> !it.work().isEmpty())
                 .map(it -> table(goalRows.label(it), GoalRows.WORK, goalRows.work(it), ""));
-        List<Table> tables = Stream.concat(Stream.of(progress), work).toList();
-        return Optional.of(new Part(text.get("goal.list"), cell(ReportRows.BLANK), text.get("goal.scope"), tables));
+        return Stream.concat(Stream.of(overview), work).toList();
     }
 
     private String note(ReportSection section, Chapter chapter) {

@@ -40,11 +40,22 @@ public class ReportWorkbook {
                     "report.totals",
                     ReportSection.MONEY.columns(),
                     ReportRows.money(ExecutiveSummary.of(chapters).totals()));
-            sheet(workbook, "goal.progress", GoalRows.PROGRESS, goalRows.progress(goals));
+            goalSheets(workbook, goals);
+        }
+    }
+
+    /** Only the sheets on regional goals. */
+    public void write(List<GoalProgress> goals, OutputStream to) throws IOException {
+        try (Workbook workbook = new Workbook(to, "Hito", "1.0")) {
+            goalSheets(workbook, goals);
+        }
+    }
+
+    private void goalSheets(Workbook workbook, List<GoalProgress> goals) {
+        sheet(workbook, "goal.progress", GoalRows.PROGRESS, goalRows.progress(goals));
             sheet(workbook, "goal.work", prepend("goal.name", GoalRows.WORK), goals.stream()
                     .flatMap(goal -> goalRows.work(goal).stream().map(it -> prepend(goalRows.label(goal), it)))
                     .toList());
-        }
     }
 
     private List<List<Object>> rows(ReportSection section, List<Chapter> chapters) {

@@ -21,7 +21,7 @@ class DashboardMenu {
     @Bean
     MenuEntry initiativesMenuEntry() {
         return MenuEntry.of(MenuSection.INITIATIVES, 10, "menu.initiatives", "/initiatives")
-                .including("/cockpit", "/indicators", "/contributions", "/representations", "/letters");
+                .including("/cockpit", "/indicators", "/contributions", "/representations", "/goal-links", "/letters");
     }
 
     @Bean
@@ -44,7 +44,7 @@ class DashboardMenu {
 
     @Bean
     MenuEntry goalsMenuEntry() {
-        return MenuEntry.of(MenuSection.COUNCILS, 90, "goal.list", "/goals").including("/goal-links");
+        return MenuEntry.of(MenuSection.COUNCILS, 90, "goal.list", "/goals");
     }
 
     @Bean

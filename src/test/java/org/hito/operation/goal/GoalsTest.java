@@ -15,6 +15,7 @@ import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.journey.DownloadedText;
 import org.hito.operation.plan.StrategicAxis;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.WorkYear;
@@ -115,7 +116,7 @@ class GoalsTest {
     }
 
     @Test
-    void aLinkFollowsAnAmendedPlanAndCanBeReadAsOfADate() {
+    void aLinkFollowsAnAmendedPlanAndCanBeReadAsOfADate() throws Exception {
         String goal = add("1");
         String progress = "/api/goals/" + goal + "/progress";
         UUID year = beginYear(2031);
@@ -136,6 +137,13 @@ class GoalsTest {
         assertThat(titles(chair, progress)).isEmpty();
         assertThat(titles(chair, progress + then)).containsExactly("Feria");
         assertThat(Answer.of(mvc, 200, get("/goals/" + goal + then).with(as.visitor(chair)))).contains("Feria").doesNotContain("/retire");
+        String list = Answer.of(mvc, 200, get("/goals" + then).with(as.visitor(stage.director())));
+        for (String file : List.of("/goals/progress.pdf" + then, "/goals/progress.xlsx" + then)) {
+            assertThat(list).contains(file);
+            assertThat(DownloadedText.of(Answer.bytes(mvc, 200, get("/api" + file).with(as.person(stage.director())))))
+                    .contains("Feria")
+                    .doesNotContain("andina");
+        }
         assertThat(differences()).isEmpty();
     }
 

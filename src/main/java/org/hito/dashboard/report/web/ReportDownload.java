@@ -99,12 +99,32 @@ class ReportDownload {
         List<GoalProgress> goals = goalReport.of(chapters.stream().map(it -> it.line().initiative().id()).toList());
         byte[] report = pdf ? paper.print(chapters, goals, first, last) : workbook(chapters, goals);
         progress.end();
+        return file("hito-" + last + "." + format, pdf ? MediaType.APPLICATION_PDF : XLSX, report);
+    }
+
+    @GetMapping({"/goals/progress.pdf", "/api/goals/progress.pdf"})
+    @ExpensiveExport
+    @Operation(summary = "Download the progress by regional goal as a PDF")
+    ResponseEntity<byte[]> goalsPdf() {
+        return file("hito-goals-" + calendar.today() + ".pdf", MediaType.APPLICATION_PDF, paper.print(goalReport.all()));
+    }
+
+    @GetMapping({"/goals/progress.xlsx", "/api/goals/progress.xlsx"})
+    @ExpensiveExport
+    @Operation(summary = "Download the progress by regional goal as a workbook")
+    ResponseEntity<byte[]> goalsWorkbook() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        workbook.write(goalReport.all(), bytes);
+        return file("hito-goals-" + calendar.today() + ".xlsx", XLSX, bytes.toByteArray());
+    }
+
+    private static ResponseEntity<byte[]> file(String name, MediaType type, byte[] report) {
         return ResponseEntity.ok()
-                .contentType(pdf ? MediaType.APPLICATION_PDF : XLSX)
+                .contentType(type)
                 .header(
                         HttpHeaders.CONTENT_DISPOSITION,
                         ContentDisposition.attachment()
-                                .filename("hito-" + last + "." + format, StandardCharsets.UTF_8)
+                                .filename(name, StandardCharsets.UTF_8)
                                 .build()
                                 .toString())
                 .body(report);
