@@ -193,7 +193,7 @@ class DemoProjects {
         return tasks.openIn(initiative).stream().filter(it -> project.equals(it.project()));
     }
 
-    private UUID named(UUID initiative, String name) {
+    UUID named(UUID initiative, String name) {
         return projects.names(initiative).entrySet().stream()
                 .filter(it -> it.getValue().equals(name))
                 .findFirst()

@@ -32,7 +32,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class FunderStatements implements LoggedReads {
 
-    static final String NOT_FOUND = "problem.actor-not-found";
+    private static final String NOT_FOUND = "problem.actor-not-found";
     private static final int MAX_CONTRIBUTIONS = 500;
 
     private final Funders funders;
@@ -93,6 +93,9 @@ public class FunderStatements implements LoggedReads {
         }
         Set<UUID> seen = projectList.seen(ids(pledges, Pledge::project));
         List<Pledge> readable = pledges.stream().filter(it -> it.project() == null || seen.contains(it.project())).toList();
+        if (readable.isEmpty() && !funders.listedForUser()) {
+            throw new NotFound(NOT_FOUND);
+        }
         if (readable.size() < scope.chosen().size()) {
             throw new NotFound("problem.contribution-not-found");
         }

@@ -7,7 +7,6 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.Cursor;
-import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.Rows;
@@ -59,11 +58,13 @@ public class Funders {
         return PageOf.cut(rows, PageLimit.DEFAULT, it -> Cursor.of(it.id()));
     }
 
-    /** The organisation, or the one that it was merged into. It is not found for a user who reads the money of no initiative. */
+    /** Whether the current user is in a team or audits, and so may know of an organisation that has given nothing. */
+    boolean listedForUser() {
+        return access.bindAtWork(jdbc.sql("SELECT " + InitiativeAccess.SEES_ANY)).query(Boolean.class).single();
+    }
+
+    /** The organisation, or the one that it was merged into. */
     Funder get(UUID id) {
-        if (!access.bind(jdbc.sql("SELECT " + InitiativeAccess.SEES_ANY)).query(Boolean.class).single()) {
-            throw new NotFound(FunderStatements.NOT_FOUND);
-        }
         Organisation found = past.there("organisation", "id", id, () -> organisations.known(organisations.mergedInto(id).orElse(id)));
         return new Funder(found.id(), found.name(), Objects.toString(found.taxId(), null));
     }

@@ -117,6 +117,7 @@ class OrganisationPages {
         PageOf<Contribution> given = givenAndReceived.gave(organisation.id(), gave);
         PageOf<Line> received = givenAndReceived.got(organisation.id(), got);
         model.addAttribute("glance", glances.of(organisation, givenAndReceived.sections(given, received)));
+        model.addAttribute("funder", !given.items().isEmpty());
         model.addAttribute("signs", glances.signs(organisation));
         model.addAttribute("who", who(organisation));
         model.addAttribute(

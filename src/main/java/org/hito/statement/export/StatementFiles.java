@@ -1,0 +1,90 @@
+package org.hito.statement.export;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.time.Clock;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.dhatim.fastexcel.Workbook;
+import org.hito.identity.community.Logos;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CommunityProfile;
+import org.hito.platform.PdfPrinter;
+import org.hito.platform.PdfSheet;
+import org.hito.platform.PlainName;
+import org.hito.platform.web.XlsxSheet;
+import org.hito.statement.export.StatementLayout.Content;
+import org.hito.statement.export.StatementTable.Column;
+import org.hito.statement.funder.FunderStatement;
+import org.hito.statement.funder.StatementScope;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Writes a statement as a PDF or as a workbook. */
+@Component
+public class StatementFiles {
+
+    private final StatementLayout layout;
+    private final StatementText text;
+    private final PdfPrinter printer;
+    private final CommunityProfile community;
+    private final CommunityCalendar calendar;
+    private final Logos logos;
+    private final Clock clock;
+
+    StatementFiles(StatementLayout layout, StatementText text, PdfPrinter printer, CommunityProfile community, CommunityCalendar calendar, Logos logos, Clock clock) {
+        this.layout = layout;
+        this.text = text;
+        this.printer = printer;
+        this.community = community;
+        this.calendar = calendar;
+        this.logos = logos;
+        this.clock = clock;
+    }
+
+    /** A file name without extension. */
+    public String name(FunderStatement statement) {
+        return PlainName.of(text.get("statement.of", statement.funder().name())).replace(' ', '-')
+                + "-" + Objects.requireNonNullElse(statement.to(), calendar.today());
+    }
+
+    public byte[] pdf(FunderStatement statement, StatementScope scope) {
+        Locale language = LocaleContextHolder.getLocale();
+        Map<String, Object> values = Map.of(
+                "language", language.getLanguage(),
+                "colour", community.onPaper().hex(),
+                "owner", community.name(),
+                "logo", logos.asAddress(community.logo()),
+                "sheet", layout.of(statement, scope));
+        return printer.print(new PdfSheet("statement/statement-paper", values, language, UUID.randomUUID(), clock.instant()));
+    }
+
+    public byte[] xlsx(FunderStatement statement, StatementScope scope) throws IOException {
+        Content content = layout.of(statement, scope);
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        try (Workbook workbook = new Workbook(file, "Hito", "1.0")) {
+            String title = text.get("statement.title");
+            XlsxSheet cover = new XlsxSheet(workbook.newWorksheet(title), calendar.zone(), List.of(title, text.get("statement.detail")));
+            for (var fact : content.facts().entrySet()) {
+                cover.add(List.of(fact.getKey(), fact.getValue()));
+            }
+            cover.finish(content.warning());
+            for (StatementTable table : content.tables()) {
+                write(table, workbook);
+            }
+        }
+        return file.toByteArray();
+    }
+
+    private void write(StatementTable table, Workbook workbook) throws IOException {
+        XlsxSheet sheet = new XlsxSheet(workbook.newWorksheet(table.title()), calendar.zone(), table.columns().stream().map(Column::heading).toList());
+        for (int i = 0; i < table.size(); i++) {
+            int row = i;
+            sheet.add(table.columns().stream().map(it -> it.cells().get(row).value()).toList());
+        }
+        sheet.finish(table.note());
+    }
+}

@@ -1,0 +1,78 @@
+package org.hito.statement.export;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.record.KnownDifferences;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CommunityProfile;
+import org.hito.statement.funder.FunderStatement;
+import org.hito.statement.funder.FunderStatement.Funder;
+import org.hito.statement.funder.FunderStatement.Outcome;
+import org.hito.statement.funder.StatementScope;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Puts a statement into words: a heading that says what it covers, and its tables. */
+@Component
+public class StatementLayout {
+
+    /**
+     * @param facts values by label
+     * @param warning null unless one of its records is known to differ from the audit log
+     */
+    public record Content(String title, Map<String, String> facts, @Nullable String warning, List<StatementTable> tables) {}
+
+    private final StatementText text;
+    private final CommunityProfile community;
+    private final CommunityCalendar calendar;
+    private final KnownDifferences differences;
+
+    StatementLayout(StatementText text, CommunityProfile community, CommunityCalendar calendar, KnownDifferences differences) {
+        this.text = text;
+        this.community = community;
+        this.calendar = calendar;
+        this.differences = differences;
+    }
+
+    public Content of(FunderStatement statement, StatementScope scope) {
+        Funder funder = statement.funder();
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put(text.get("statement.funder"), funder.name() + (funder.taxId() == null ? "" : " · NIT " + funder.taxId()));
+        facts.put(text.get("statement.period"), period(scope));
+        facts.put(text.get("statement.covers"), coverage(statement, scope));
+        facts.put(text.get("statement.issuer"), text.get("statement.issued", community.name(), text.day(calendar.today())));
+        return new Content(
+                text.get("statement.of", funder.name()),
+                facts,
+                differs(statement) ? differences.warning() : null,
+                new StatementSections(statement, text).all());
+    }
+
+    private String period(StatementScope scope) {
+        String end = scope.to() == null ? text.get("statement.period.open") : text.get("statement.period.to", text.day(scope.to()));
+        return scope.from() == null ? text.get("statement.period.start", end) : text.get("statement.period.from", text.day(scope.from()), end);
+    }
+
+    private String coverage(FunderStatement statement, StatementScope scope) {
+        if (statement.contributions().isEmpty()) {
+            return text.get("statement.covers.none");
+        }
+        return text.get(
+                scope.chosen().isEmpty() ? "statement.covers.listed" : "statement.covers.chosen",
+                statement.initiatives().stream().map(Outcome::name).collect(Collectors.joining("; ")));
+    }
+
+    /** Any contribution of an initiative counts, because other funders' entries affect the shares. */
+    private boolean differs(FunderStatement statement) {
+        return Stream.of(
+                        statement.contributions().stream().map(it -> "/contributions/" + it.id()),
+                        statement.projects().stream().map(it -> "/projects/" + it.id()),
+                        statement.initiatives().stream().map(it -> "/initiatives/" + it.id() + "/funding"),
+                        statement.initiatives().stream().flatMap(it -> it.indicators().stream()).map(it -> "/indicators/" + it.id()))
+                .flatMap(pages -> pages)
+                .anyMatch(page -> !differences.on(page).isEmpty());
+    }
+}

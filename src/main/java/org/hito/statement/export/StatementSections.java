@@ -1,0 +1,196 @@
+package org.hito.statement.export;
+
+import static org.hito.statement.export.StatementText.link;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.hito.statement.export.StatementTable.Cell;
+import org.hito.statement.export.StatementTable.Link;
+import org.hito.statement.export.StatementText.TableBuilder;
+import org.hito.statement.funder.FunderStatement;
+import org.hito.statement.funder.FunderStatement.Account;
+import org.hito.statement.funder.FunderStatement.FundedProject;
+import org.hito.statement.funder.FunderStatement.Line;
+import org.hito.statement.funder.FunderStatement.LineKind;
+import org.hito.statement.funder.FunderStatement.Outcome;
+import org.hito.statement.funder.FunderStatement.Total;
+
+/** The tables of one statement, from pledges to results. Contributions are numbered, and their lines refer to that number. */
+final class StatementSections {
+
+    private record Nested<P, C>(P parent, C child) {}
+
+    private final FunderStatement statement;
+    private final StatementText text;
+    private final Map<UUID, String> labels = new HashMap<>();
+    private final Map<String, Link> files = new HashMap<>();
+
+    StatementSections(FunderStatement statement, StatementText text) {
+        this.statement = statement;
+        this.text = text;
+        statement.contributions().forEach(it -> labels.put(it.id(), text.get("statement.number", labels.size() + 1)));
+        statement.initiatives().forEach(it -> labels.put(it.id(), it.name()));
+        statement.projects().forEach(it -> labels.put(it.id(), it.name()));
+        statement.documents().forEach(it -> files.put(it.id().toString(), new Link(it.name(), "/documents/" + it.id())));
+    }
+
+    List<StatementTable> all() {
+        return Stream.of(cash(), inKind(), pledges(), balances(), receipts(), releases(), directExpenses(), shares(), inKindLines(), projects(), firms(), indicators())
+                .map(TableBuilder::build)
+                .toList();
+    }
+
+    private TableBuilder<Total> totals(String name, List<Total> totals) {
+        return text.table(name, totals)
+                .column("currency", Total::currency)
+                .column("pledged", Total::pledged)
+                .column("outstanding", Total::outstanding)
+                .column("opening", Total::openingBalance)
+                .column("received", Total::received);
+    }
+
+    private TableBuilder<?> cash() {
+        return totals("cash", statement.totals())
+                .column("spent", Total::spent)
+                .column("share", Total::spentByProjects)
+                .column("balance", Total::balance);
+    }
+
+    private TableBuilder<?> inKind() {
+        return totals("in-kind", statement.inKindTotals()).column("used", Total::spent).column("balance", Total::balance);
+    }
+
+    private TableBuilder<?> pledges() {
+        return text.table("pledges", statement.contributions())
+                .column("contribution", this::number)
+                .column("purpose", Account::purpose)
+                .column("initiative", it -> labels.get(it.initiative()))
+                .column("project", it -> labels.get(it.project()))
+                .column("in-kind", Account::inKind)
+                .column("date", Account::pledgedOn)
+                .column("until", Account::validUntil)
+                .column("signed", it -> text.get(it.signed() ? "export.yes" : "export.no"))
+                .column("evidence", it -> evidence(it.evidence()))
+                .column("currency", Account::currency)
+                .column("pledged", Account::pledged);
+    }
+
+    private TableBuilder<?> balances() {
+        return text.table("balances", statement.contributions().stream().filter(it -> it.inKind() == null).toList())
+                .column("contribution", this::number)
+                .column("currency", Account::currency)
+                .column("outstanding", Account::outstanding)
+                .column("opening", Account::openingBalance)
+                .column("received", Account::received)
+                .column("spent", Account::spent)
+                .column("share", Account::spentByProjects)
+                .column("balance", Account::balance);
+    }
+
+    private TableBuilder<?> receipts() {
+        return withEvidence(cashLines("receipts", LineKind.RECEIPT)).column("received", it -> it.child().amount());
+    }
+
+    private TableBuilder<?> directExpenses() {
+        return withReferences(cashLines("expenses", LineKind.EXPENSE)).column("amount", it -> it.child().amount());
+    }
+
+    private TableBuilder<?> shares() {
+        return withReferences(cashLines("shares", LineKind.PROJECT_SHARE))
+                .column("whole", it -> it.child().entry().amount())
+                .column("charged", it -> it.child().amount());
+    }
+
+    private TableBuilder<?> inKindLines() {
+        return withReferences(lines("in-kind-lines", it -> it.parent().inKind() != null))
+                .column("received", it -> it.child().kind() == LineKind.RECEIPT ? it.child().amount() : null)
+                .column("used", it -> it.child().kind() == LineKind.EXPENSE ? it.child().amount() : null);
+    }
+
+    private TableBuilder<Nested<Account, Line>> cashLines(String name, LineKind kind) {
+        return lines(name, it -> it.parent().inKind() == null && it.child().kind() == kind);
+    }
+
+    private TableBuilder<Nested<Account, Line>> lines(String name, Predicate<Nested<Account, Line>> filter) {
+        List<Nested<Account, Line>> rows = nested(statement.contributions(), Account::lines).stream()
+                .filter(filter)
+                .sorted(Comparator.comparing(it -> it.child().day()))
+                .toList();
+        return text.table(name, rows)
+                .column("date", it -> it.child().day())
+                .column("contribution", it -> number(it.parent()))
+                .column("concept", it -> concept(it.child()));
+    }
+
+    private String concept(Line line) {
+        return line.day().equals(line.entry().day())
+                ? line.entry().concept()
+                : text.get(line.amount().signum() < 0 ? "statement.reversal" : "statement.earlier", line.entry().concept(), text.day(line.entry().day()));
+    }
+
+    private TableBuilder<Nested<Account, Line>> withReferences(TableBuilder<Nested<Account, Line>> lines) {
+        return withEvidence(lines.column("payee", it -> it.child().entry().payee())
+                .column("contract", it -> it.child().entry().contractNumber())
+                .column("invoice", it -> it.child().entry().invoiceNumber())
+                .column("budget-line", it -> it.child().entry().budgetLine()));
+    }
+
+    private TableBuilder<Nested<Account, Line>> withEvidence(TableBuilder<Nested<Account, Line>> lines) {
+        return lines.column("evidence", it -> evidence(it.child().entry().evidence())).column("currency", it -> it.parent().currency());
+    }
+
+    private TableBuilder<?> releases() {
+        return text.table("releases", nested(statement.projects(), FundedProject::releases))
+                .column("date", it -> it.child().day())
+                .column("project", it -> it.parent().name())
+                .column("gate", it -> it.child().gate())
+                .column("released", it -> it.child().amount());
+    }
+
+    private TableBuilder<?> projects() {
+        return text.table("projects", statement.projects())
+                .column("project", it -> link(it.name(), "/projects/" + it.id()))
+                .column("partners", FundedProject::partnerFirms)
+                .column("shared", FundedProject::sharedExpenses)
+                .column("unfunded", FundedProject::unfunded);
+    }
+
+    private TableBuilder<?> firms() {
+        return text.table("firms", statement.initiatives())
+                .column("initiative", it -> link(it.name(), "/initiatives/" + it.id()))
+                .column("firms", Outcome::firmsServed)
+                .column("services", Outcome::servicesDelivered);
+    }
+
+    private TableBuilder<?> indicators() {
+        return text.table("indicators", nested(statement.initiatives(), Outcome::indicators))
+                .column("indicator", it -> it.child().name())
+                .column("initiative", it -> it.parent().name())
+                .column("subject", it -> it.child().subject())
+                .column("unit", it -> it.child().unit())
+                .column("baseline", it -> it.child().baseline())
+                .column("value", it -> it.child().value())
+                .column("date", it -> it.child().measuredOn())
+                .column("target", it -> it.child().target())
+                .column("target-date", it -> it.child().targetOn());
+    }
+
+    private Cell number(Account account) {
+        return link(Objects.requireNonNull(labels.get(account.id())), "/contributions/" + account.id());
+    }
+
+    private Cell evidence(List<String> ids) {
+        return StatementText.links(ids.stream().map(files::get).filter(Objects::nonNull).toList());
+    }
+
+    private static <P, C> List<Nested<P, C>> nested(List<P> parents, Function<P, List<C>> children) {
+        return parents.stream().flatMap(parent -> children.apply(parent).stream().map(it -> new Nested<>(parent, it))).toList();
+    }
+}

@@ -1,0 +1,91 @@
+package org.hito.statement.export;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.hito.platform.web.Amounts;
+import org.hito.platform.web.Moments;
+import org.hito.statement.export.StatementTable.Cell;
+import org.hito.statement.export.StatementTable.Column;
+import org.hito.statement.export.StatementTable.Link;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Labels and formats a statement in the reader's language. */
+@Component
+class StatementText {
+
+    private final MessageSource messages;
+    private final Moments moments;
+    private final Amounts amounts;
+
+    StatementText(MessageSource messages, Moments moments, Amounts amounts) {
+        this.messages = messages;
+        this.moments = moments;
+        this.amounts = amounts;
+    }
+
+    String get(String key, Object... arguments) {
+        return messages.getMessage(key, arguments, LocaleContextHolder.getLocale());
+    }
+
+    String day(LocalDate day) {
+        return moments.day(day);
+    }
+
+    <T> TableBuilder<T> table(String name, List<T> rows) {
+        return new TableBuilder<>(name, rows);
+    }
+
+    static Cell link(String text, String path) {
+        return links(List.of(new Link(text, path)));
+    }
+
+    static Cell links(List<Link> links) {
+        String text = links.stream().map(Link::text).collect(Collectors.joining("; "));
+        return new Cell(links.isEmpty() ? null : text, text, links);
+    }
+
+    private Cell cell(@Nullable Object value) {
+        if (value instanceof Cell cell) {
+            return cell;
+        }
+        if (value instanceof Enum<?> constant) {
+            return cell(get(constant.getDeclaringClass().getSimpleName() + "." + constant.name()));
+        }
+        if (value instanceof LocalDate day) {
+            return new Cell(day, day(day), List.of());
+        }
+        return new Cell(value, value instanceof BigDecimal amount ? amounts.of(amount) : Objects.toString(value, ""), List.of());
+    }
+
+    final class TableBuilder<T> {
+
+        private final String name;
+        private final List<T> rows;
+        private final List<Column> columns = new ArrayList<>();
+
+        private TableBuilder(String name, List<T> rows) {
+            this.name = name;
+            this.rows = rows;
+        }
+
+        TableBuilder<T> column(String heading, Function<T, ? extends @Nullable Object> value) {
+            List<Cell> cells = rows.stream().map(it -> cell(value.apply(it))).toList();
+            boolean numeric = cells.stream().anyMatch(it -> it.value() instanceof Number);
+            boolean dates = cells.stream().anyMatch(it -> it.value() instanceof LocalDate);
+            columns.add(new Column(get("statement.column." + heading), numeric ? "num" : dates ? "text-nowrap" : "", cells));
+            return this;
+        }
+
+        StatementTable build() {
+            return new StatementTable(get("statement." + name), get("statement." + name + ".note"), columns, rows.size());
+        }
+    }
+}

@@ -1,0 +1,66 @@
+package org.hito.statement.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.hito.dashboard.ReadingTrail;
+import org.hito.platform.web.ExpensiveExport;
+import org.hito.platform.web.XlsxSheet;
+import org.hito.statement.export.StatementFiles;
+import org.hito.statement.funder.FunderStatement;
+import org.hito.statement.funder.FunderStatements;
+import org.hito.statement.funder.StatementScope;
+import org.springdoc.core.annotations.ParameterObject;
+import org.springframework.http.ContentDisposition;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/** A funder's statement as JSON and as files. */
+@RestController
+class StatementApi {
+
+    private final FunderStatements statements;
+    private final StatementFiles files;
+    private final ReadingTrail reading;
+
+    StatementApi(FunderStatements statements, StatementFiles files, ReadingTrail reading) {
+        this.statements = statements;
+        this.files = files;
+        this.reading = reading;
+    }
+
+    @GetMapping("/api/actors/{id}/statement")
+    @Operation(
+            summary = "Get the statement of a funder",
+            description = "Covers the contributions that the caller may read. Totals are cash: balance = openingBalance + received - spent - spentByProjects.")
+    FunderStatement get(@PathVariable String id, @ParameterObject StatementScope scope) {
+        return statements.of(id, scope);
+    }
+
+    @GetMapping({"/actors/{id}/statement.pdf", "/api/actors/{id}/statement.pdf"})
+    @ExpensiveExport
+    @Operation(summary = "Download the statement of a funder as a PDF")
+    ResponseEntity<byte[]> pdf(@PathVariable String id, @ParameterObject StatementScope scope) {
+        FunderStatement statement = statements.of(id, scope);
+        return download(statement, scope, "pdf").contentType(MediaType.APPLICATION_PDF).body(files.pdf(statement, scope));
+    }
+
+    @GetMapping({"/actors/{id}/statement.xlsx", "/api/actors/{id}/statement.xlsx"})
+    @ExpensiveExport
+    @Operation(summary = "Download the statement of a funder as a workbook")
+    ResponseEntity<byte[]> xlsx(@PathVariable String id, @ParameterObject StatementScope scope) throws IOException {
+        FunderStatement statement = statements.of(id, scope);
+        return download(statement, scope, "xlsx").contentType(MediaType.parseMediaType(XlsxSheet.CONTENT_TYPE)).body(files.xlsx(statement, scope));
+    }
+
+    private ResponseEntity.BodyBuilder download(FunderStatement statement, StatementScope scope, String format) {
+        reading.exported("/actors/" + statement.funder().id() + "/statement" + scope.query(), format);
+        return ResponseEntity.ok().header(
+                HttpHeaders.CONTENT_DISPOSITION,
+                ContentDisposition.attachment().filename(files.name(statement) + "." + format, StandardCharsets.UTF_8).build().toString());
+    }
+}

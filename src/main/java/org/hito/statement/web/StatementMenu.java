@@ -1,0 +1,25 @@
+package org.hito.statement.web;
+
+import org.hito.identity.Role;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
+import org.hito.initiative.SectionPage.Reader;
+import org.hito.platform.MenuEntry;
+import org.hito.platform.MenuSection;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Navigation links to the lists of funders. */
+@Configuration(proxyBeanMethods = false)
+class StatementMenu {
+
+    @Bean
+    MenuEntry statementsMenuEntry() {
+        return MenuEntry.of(MenuSection.REPORTS, 15, "statement.list", "/statements").onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR);
+    }
+
+    @Bean
+    SectionPage statementsSectionPage() {
+        return SectionPage.of(InitiativeSection.FUNDING, 40, "statement.list", "/statements").when(Reader::seesWork);
+    }
+}
