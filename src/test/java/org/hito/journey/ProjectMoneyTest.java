@@ -429,6 +429,7 @@ class ProjectMoneyTest extends ProjectJourney {
         assertThat(client.get("auditor", path).body().toString()).contains(references);
         assertThat(page("secretary", "/contributions/" + contribution)).contains(references);
         assertThat(page("secretary", "/projects/" + id)).contains(references);
+        receive(contribute("INITIATIVE", "Fundación Semilla", 10), 10).must(200);
         assertThat(page("secretary", "/initiatives/" + initiative)).contains("/expenses/new").doesNotContain("/measurements/new");
         for (String number : List.of("CT-7701", "FE-88231")) {
             assertThat(client.get("secretary", "/api/search?q=" + number).body().toString()).contains("/projects/" + id);

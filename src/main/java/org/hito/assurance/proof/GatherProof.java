@@ -19,6 +19,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.jspecify.annotations.Nullable;
+import org.hito.audit.Difference;
 
 /** Finds the entries, records and papers of a proof, as of one moment: what others commit meanwhile is no difference. */
 @Component
@@ -49,7 +51,17 @@ class GatherProof {
     }
 
     Contents of(Scope scope) {
-        return Objects.requireNonNull(moment.execute(status -> new Gathering(scope).contents()));
+        return Objects.requireNonNull(moment.execute(status -> new Gathering(scope).contents(null)));
+    }
+
+    Contents of(Excerpt excerpt) {
+        return Objects.requireNonNull(moment.execute(status -> new Gathering(excerpt.scope()).contents(excerpt)));
+    }
+
+    /** Fails the check without disclosing the stored or the logged value. */
+    private static HeldValue withoutValues(HeldValue it) {
+        Difference difference = new Difference(it.kind(), it.ids(), it.field(), null, null, it.stream(), 0, null);
+        return new HeldValue(it.kind(), it.ids(), it.field(), null, it.stream(), 0, "", difference);
     }
 
     private final class Gathering {
@@ -65,7 +77,7 @@ class GatherProof {
             this.seals = new FoundSeals(scope);
         }
 
-        Contents contents() {
+        Contents contents(@Nullable Excerpt excerpt) {
             scope.streams().forEach(this::read);
             SortedSet<String> used = models.used(scope, seals);
             if (!scope.streams().containsKey(AuditStream.MODELS)) {
@@ -80,11 +92,17 @@ class GatherProof {
                 AuditStream stream = new AuditStream(it.stream());
                 if (scope.records().test(it) && (it.seq() == 0 || chosen.has(stream, it.seq()))) {
                     held.add(it);
+                } else if (excerpt != null && it.differs() != null && scope.records().test(it)) {
+                    held.add(withoutValues(it));
                 }
             });
             List<Paper> all = new ArrayList<>(papers.of(scope, seals, held));
             all.addAll(models.of(used, seals));
-            return new Contents(scope, chosen, held, all, needed, since);
+            if (needed.isEmpty()) {
+                // Even an empty proof needs a checkpoint, whose key signs the list of files.
+                needed.put(AuditStream.SYSTEM.name(), 1L);
+            }
+            return new Contents(scope, chosen, held, all, needed, since, excerpt);
         }
 
         private void read(AuditStream stream, Predicate<HistoryEntry> told) {

@@ -85,6 +85,10 @@ public class Proofs {
                 (out, percent) -> write.to(out, gather.of(actor.as(asking, everything::all)), percent));
     }
 
+    public Proof ofExcerpt(Excerpt excerpt) {
+        return new Proof(excerpt.name(), excerpt.file(), (out, percent) -> write.to(out, gather.of(excerpt), percent));
+    }
+
     private Proof of(Scope scope) {
         return new Proof(scope.name(), scope.file(), (out, percent) -> write.to(out, gather.of(scope), percent));
     }

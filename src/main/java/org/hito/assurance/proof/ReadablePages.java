@@ -143,6 +143,7 @@ class ReadablePages {
                                             contents.since().get(it)))))
                             .toList());
             values.put("checkpoint", checkpoint);
+            values.put("excerpt", contents.excerpt());
             return templates
                     .process("proof/index", new Context(language, values))
                     .getBytes(UTF_8);

@@ -75,6 +75,11 @@ class WriteProof {
                 }
             }
         }
+        if (contents.excerpt() != null) {
+            for (var file : contents.excerpt().report().entrySet()) {
+                zip.add(file.getKey(), file.getValue());
+            }
+        }
         int written = 0;
         for (Paper paper : contents.papers()) {
             ProofZip.Content content = paper.content();

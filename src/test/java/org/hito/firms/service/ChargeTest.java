@@ -117,7 +117,7 @@ class ChargeTest {
                 .params(stage.initiative(), secretary)
                 .update();
         String charge = delivered("CHARGED", "");
-        String receipt = id(Answer.of(mvc, 201, multipart("/api/initiatives/" + stage.initiative() + "/documents")
+        String receipt = id(Answer.of(mvc, 201, multipart("/api/documents").param("initiative", stage.initiative().toString())
                 .file(new MockMultipartFile("file", "recibo.txt", "text/plain", new byte[] {'4', '0', '0'}))
                 .with(as.person(secretary))));
 

@@ -9,6 +9,7 @@ import org.hito.assurance.proof.Proofs.Proof;
 import org.hito.identity.People;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
+import org.hito.assurance.proof.SendProof;
 
 /** A proof is prepared first, so that its hash stands on the page before it is taken away. */
 @Component

@@ -10,6 +10,7 @@ import org.hito.platform.web.ExpensiveExport;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
+import org.hito.assurance.proof.SendProof;
 
 /** Proofs as one file each. */
 @RestController

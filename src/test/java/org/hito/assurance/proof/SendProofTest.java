@@ -1,4 +1,4 @@
-package org.hito.assurance.proof.web;
+package org.hito.assurance.proof;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

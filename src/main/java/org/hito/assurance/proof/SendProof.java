@@ -1,4 +1,4 @@
-package org.hito.assurance.proof.web;
+package org.hito.assurance.proof;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 
 /** Sends a proof as a file; that somebody took it is on record. */
 @Component
-class SendProof {
+public class SendProof {
 
     private final ReadingTrail reading;
 
@@ -24,7 +24,7 @@ class SendProof {
      * @param about path of what is proved
      * @param made where it lies already, or null: then it is written first, for one that fails on its way would look whole to many programs
      */
-    void to(HttpServletResponse response, String about, Proof proof, @Nullable Path made) throws IOException {
+    public void to(HttpServletResponse response, String about, Proof proof, @Nullable Path made) throws IOException {
         reading.exported(about, "zip");
         if (made != null) {
             send(response, proof, made);

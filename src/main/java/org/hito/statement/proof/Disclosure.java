@@ -1,0 +1,83 @@
+package org.hito.statement.proof;
+
+import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.hito.audit.HeldValue;
+import org.hito.audit.HistoryEntry;
+import org.hito.statement.funder.FunderStatement;
+import org.hito.statement.funder.FunderStatement.Account;
+import org.hito.statement.funder.FunderStatement.Entry;
+import org.hito.statement.funder.FunderStatement.Line;
+import org.hito.statement.funder.FunderStatement.LineKind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Selects the audit entries that a funder may see. An entry is disclosed whole, so only events about a single contribution or
+ * expense qualify. Gate decisions and submitted forms can name other funders and firms.
+ */
+final class Disclosure {
+
+    static final Set<String> COMPARISONS = Set.of("contribution", "receipt", "expense", "spending");
+
+    /** Identifies a project expense in entries of earlier releases, which did not log its id. */
+    private record ExpenseKey(String project, String day, String concept, double amount) {}
+
+    private final Set<String> contributions = new HashSet<>();
+    private final Set<String> projects = new HashSet<>();
+    private final Set<String> expenseIds = new HashSet<>();
+    private final Set<ExpenseKey> expenseKeys = new HashSet<>();
+    private final @Nullable LocalDate lastDay;
+
+    Disclosure(FunderStatement statement) {
+        lastDay = statement.to();
+        statement.projects().forEach(it -> projects.add(it.id().toString()));
+        for (Account account : statement.contributions()) {
+            contributions.add(account.id().toString());
+            for (Line line : account.lines()) {
+                if (line.kind() == LineKind.PROJECT_SHARE) {
+                    Entry expense = line.entry();
+                    expenseIds.add(expense.id().toString());
+                    expenseKeys.add(new ExpenseKey(String.valueOf(account.project()), expense.day().toString(), expense.concept(), expense.amount().doubleValue()));
+                }
+            }
+        }
+    }
+
+    /** Movements before the period are included, because they support the opening balance. */
+    boolean includes(HistoryEntry entry) {
+        Map<String, @Nullable Object> data = entry.data();
+        if (data == null) {
+            return false;
+        }
+        return switch (entry.event()) {
+            case "actor.contribution-recorded", "actor.contribution-changed" -> isOwn(data);
+            case "actor.contribution-received", "actor.contribution-spent" ->
+                isOwn(data) && (lastDay == null || text(data, "day").compareTo(lastDay.toString()) <= 0);
+            case "project.money-spent" -> hasShare(data);
+            default -> false;
+        };
+    }
+
+    /** Every shared expense of a funded project affects the shares, even one that the statement does not list. */
+    boolean dependsOn(HeldValue value) {
+        return isOwn(value.ids()) || projects.contains(text(value.ids(), "project"));
+    }
+
+    private boolean isOwn(Map<String, ?> data) {
+        return contributions.contains(text(data, "contribution"));
+    }
+
+    private boolean hasShare(Map<String, ?> data) {
+        if (data.containsKey("expense")) {
+            return expenseIds.contains(text(data, "expense"));
+        }
+        return data.get("amount") instanceof Number amount
+                && expenseKeys.contains(new ExpenseKey(text(data, "project"), text(data, "spentOn"), text(data, "concept"), amount.doubleValue()));
+    }
+
+    private static String text(Map<String, ?> data, String field) {
+        return String.valueOf(data.get(field));
+    }
+}

@@ -1,0 +1,45 @@
+package org.hito.statement.proof;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.hito.assurance.proof.Excerpt;
+import org.hito.assurance.proof.Proofs;
+import org.hito.statement.export.StatementFiles;
+import org.hito.statement.funder.FunderStatement;
+import org.hito.statement.funder.StatementScope;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Bundles a statement with its evidence files and audit entries, in the format of all proofs. */
+@Component
+public class StatementProofs {
+
+    private static final List<String> NOTES = List.of("statement.proof.proves", "statement.proof.limits", "statement.proof.withheld");
+
+    private final Proofs proofs;
+    private final StatementFiles files;
+    private final JsonMapper json;
+
+    StatementProofs(Proofs proofs, StatementFiles files, JsonMapper json) {
+        this.proofs = proofs;
+        this.files = files;
+        this.json = json;
+    }
+
+    /** The statement is already limited to what its reader may see, and so is the proof. */
+    public Proofs.Proof of(FunderStatement statement, StatementScope scope) {
+        Disclosure disclosure = new Disclosure(statement);
+        return proofs.ofExcerpt(new Excerpt(
+                statement.funder().name(),
+                "hito-statement-" + statement.funder().id(),
+                NOTES,
+                new TreeMap<>(Map.of("statement.json", json.writeValueAsBytes(statement), "statement.pdf", files.pdf(statement, scope))),
+                statement.contributions().stream().map(FunderStatement.Account::initiative).toList(),
+                disclosure::includes,
+                Disclosure.COMPARISONS,
+                disclosure::dependsOn,
+                statement.documents().stream().map(it -> it.id().toString()).collect(Collectors.toSet())));
+    }
+}
