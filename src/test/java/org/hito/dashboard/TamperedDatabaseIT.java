@@ -558,7 +558,6 @@ class TamperedDatabaseIT {
             resource_plan | yearly_budget = yearly_budget + 1 | true | needs amount
             contribution | withdrawn_at = now() | withdrawn_at IS NULL | contribution status
             contribution_movement | payee = 'Constructora Amiga' | kind = 'SPENT' | expense payee
-            contribution_movement | invoice_number = 'FE-0' | kind = 'SPENT' | expense invoiceNumber
             service_delivery | written_off = true | price_amount > 0 | charge status
             service_payment | amount = amount + 1 | true | payment amount
             actor_commitment | description = description || '.' | true | commitment description

@@ -64,8 +64,9 @@ class StatementProofTest extends ProjectJourney {
         }
 
         assertVerdict(download("auditor", path + "?to=" + LocalDate.parse(today()).minusDays(5)), 0, "Everything fits");
-        assertThat(download("council1", path).files()).contains("statement.json").doesNotContain(evidence, entries);
-        Answer.of(pages, 404, get(path).with(as.person("admin")));
+        for (String outsider : List.of("council1", "admin")) {
+            Answer.of(pages, 404, get(path).with(as.person(outsider)));
+        }
     }
 
     private void assertChangeFails(UnpackedProof proof, String name, String from, String to) throws Exception {
