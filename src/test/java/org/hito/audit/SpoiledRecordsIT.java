@@ -368,6 +368,12 @@ class SpoiledRecordsIT {
             operation_founding | done_at = opened_at + interval '1 day' | done_at IS NULL OR done_at < opened_at + interval '1 second' | initiative foundedAt
             contribution_movement | payee = 'Constructora Amiga' | told_by = 'record-receipt' | receipt payee
             contribution_movement | payee = 'Constructora Amiga' | told_by NOT IN ('record-receipt', 'spend-contribution') AND NOT undone | contribution receivedAs
+            contribution_movement | contract_number = 'X-0' | kind = 'SPENT' | expense contractNumber
+            contribution_movement | invoice_number = 'X-0' | kind = 'SPENT' | expense invoiceNumber
+            contribution_movement | budget_line = 'X-0' | kind = 'SPENT' | expense budgetLine
+            project_spending | contract_number = 'X-0' | contribution IS NULL | spending contractNumber
+            project_spending | invoice_number = 'X-0' | contribution IS NULL | spending invoiceNumber
+            project_spending | budget_line = 'X-0' | contribution IS NULL | spending budgetLine
             initiative_milestone | round = round + 1 | NOT brought_in | milestone round
             project | ended_at = proposed_at | ended_at IS NULL AND NOT EXISTS (SELECT 1 FROM project_decision d WHERE d.project = t.id) | project endedAt
             publication_version | answers = '{}' | status <> 'PREPARED' | publication answersHash
