@@ -21,6 +21,9 @@ import org.springframework.stereotype.Component;
 @Component
 class StatementText {
 
+    /** Dates and short references stay on one line. */
+    private static final int UNBROKEN_LENGTH = 12;
+
     private final MessageSource messages;
     private final Moments moments;
     private final Amounts amounts;
@@ -79,8 +82,8 @@ class StatementText {
         TableBuilder<T> column(String heading, Function<T, ? extends @Nullable Object> value) {
             List<Cell> cells = rows.stream().map(it -> cell(value.apply(it))).toList();
             boolean numeric = cells.stream().anyMatch(it -> it.value() instanceof Number);
-            boolean dates = cells.stream().anyMatch(it -> it.value() instanceof LocalDate);
-            columns.add(new Column(get("statement.column." + heading), numeric ? "num" : dates ? "text-nowrap" : "", cells));
+            boolean compact = cells.stream().allMatch(it -> it.text().length() <= UNBROKEN_LENGTH);
+            columns.add(new Column(get("statement.column." + heading), numeric ? "num" : compact ? "text-nowrap" : "", cells));
             return this;
         }
 
