@@ -66,7 +66,7 @@ class DemoNeeds {
                 .orElseThrow();
     }
 
-    private UUID need(UUID initiative, String beginning) {
+    UUID need(UUID initiative, String beginning) {
         return needs.of(initiative).stream()
                 .filter(it -> it.what().startsWith(beginning))
                 .map(Need::id)

@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks the endpoints that people of firms reach, each of which tells them of their own firm only
+ * Marks the endpoints that people of firms reach, which show only their own firm and the directory
  * ({@link PersonView#organisation()}). For them nothing else exists, whatever a new endpoint forgets to ask.
  */
 @Documented

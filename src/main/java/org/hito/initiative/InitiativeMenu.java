@@ -49,8 +49,13 @@ public final class InitiativeMenu {
 
     private Optional<SectionPage> pageAt(String path) {
         return declared.stream()
-                .filter(page -> (path + "/").startsWith(URI.create(url(page)).getPath() + "/"))
+                .filter(page -> paths(page).anyMatch(it -> (path + "/").startsWith(it + "/")))
                 .max(Comparator.comparingInt(page -> url(page).length()));
+    }
+
+    private Stream<String> paths(SectionPage page) {
+        return Stream.concat(Stream.of(URI.create(url(page)).getPath()),
+                page.included().stream().map(suffix -> "/initiatives/" + reader.initiative().id() + suffix));
     }
 
     private String url(SectionPage page) {

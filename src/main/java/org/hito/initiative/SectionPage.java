@@ -1,5 +1,6 @@
 package org.hito.initiative;
 
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -9,13 +10,15 @@ import java.util.function.Predicate;
  *
  * @param order position within the section; smaller comes first
  * @param label message key
+ * @param included the suffixes of other pages on which this link is highlighted
  */
 public record SectionPage(
         InitiativeSection section,
         int order,
         String label,
         Function<Initiative, String> url,
-        Predicate<Reader> condition) {
+        Predicate<Reader> condition,
+        List<String> included) {
 
     /** The current user's relation to an initiative. */
     public record Reader(Initiative initiative, InitiativeAccess.Sight sight, boolean recused) {
@@ -40,10 +43,14 @@ public record SectionPage(
     }
 
     public static SectionPage of(InitiativeSection section, int order, String label, Function<Initiative, String> url) {
-        return new SectionPage(section, order, label, url, reader -> true);
+        return new SectionPage(section, order, label, url, reader -> true, List.of());
     }
 
     public SectionPage when(Predicate<Reader> required) {
-        return new SectionPage(section, order, label, url, condition.and(required));
+        return new SectionPage(section, order, label, url, condition.and(required), included);
+    }
+
+    public SectionPage including(String... suffixes) {
+        return new SectionPage(section, order, label, url, condition, List.of(suffixes));
     }
 }

@@ -30,7 +30,10 @@ class ComparedColumnsTest {
             assessment_gap | scheme item todo
             assessment_questionnaire | scheme title title_en content withdrawn
             business_answer | need project encounter
+            business_listing | organisation agreement withdrawn person at
             business_market_step | organisation person
+            business_referral | need outcome person
+            encounter_deal | channel
             contribution_movement | contribution kind told_by
             inbox_comment | subject_kind subject subject_title text author
             inbox_group | key name members deleted

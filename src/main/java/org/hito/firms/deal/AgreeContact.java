@@ -51,11 +51,11 @@ public class AgreeContact implements FormCommand<Encounter, AgreedContact> {
     @Override
     public AgreedContact execute(Encounter encounter, FormInput input) {
         AgreeContactForm form = input.validate(AgreeContactForm.class);
-        input.reject(firms.withItself(encounter, form.firm(), "other", form.other()));
+        input.reject(firms.withItself(encounter.initiative(), form.firm(), "other", form.other()));
         AgreedContact made = new AgreedContact(
                 UUID.randomUUID(),
                 firms.firm(form.firm()),
-                firms.party(encounter, form.other()),
+                firms.party(encounter.initiative(), form.other()),
                 form.agreed().strip(),
                 clock.instant());
         table.add(encounter.id(), made, currentActor.person());

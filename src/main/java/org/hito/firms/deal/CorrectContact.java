@@ -60,7 +60,7 @@ public class CorrectContact extends CorrectResult<AgreedContact, CorrectContactF
 
     @Override
     List<FieldError> wrong(Encounter encounter, AgreedContact before, CorrectContactForm form) {
-        return firms.withItself(encounter, requireNonNull(form.firm()), "other", requireNonNull(form.other()));
+        return firms.withItself(encounter.initiative(), requireNonNull(form.firm()), "other", requireNonNull(form.other()));
     }
 
     @Override
@@ -68,7 +68,7 @@ public class CorrectContact extends CorrectResult<AgreedContact, CorrectContactF
         return new AgreedContact(
                 before.id(),
                 firms.firm(requireNonNull(form.firm())),
-                firms.party(encounter, requireNonNull(form.other())),
+                firms.party(encounter.initiative(), requireNonNull(form.other())),
                 requireNonNull(form.agreed()).strip(),
                 before.at());
     }

@@ -2,6 +2,7 @@ package org.hito.firms.deal;
 
 import static java.util.Objects.requireNonNull;
 
+import tools.jackson.databind.node.JsonNodeFactory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,6 @@ import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormPrefill;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Corrects or removes a sale. A sale that the firm reported itself has no buyer and no description. */
@@ -32,12 +32,9 @@ import tools.jackson.databind.node.ObjectNode;
 public class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
     private static final Map<String, String> BY_FIRM = Map.of("buyer", "=true", "what", "=true");
 
-    private final JsonMapper json;
-
     CorrectDeal(
-            Encounters encounters, EncounterChanges changes, EncounterFirms firms, DealTable table, JsonMapper json) {
+            Encounters encounters, EncounterChanges changes, EncounterFirms firms, DealTable table) {
         super(About.DEAL, CorrectDealForm.class, encounters, changes, firms, table);
-        this.json = json;
     }
 
     @Override
@@ -56,14 +53,17 @@ public class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
 
     @Override
     FormPrefill as(Deal it) {
-        ObjectNode data = json.createObjectNode()
+        return new FormPrefill(formData(it), Map.of(), it.byFirm() ? BY_FIRM : Map.of());
+    }
+
+    static ObjectNode formData(Deal it) {
+        return JsonNodeFactory.instance.objectNode()
                 .put("seller", it.seller().id().toString())
                 .put("buyer", it.buyer() == null ? null : it.buyer().name())
                 .put("what", it.what())
                 .put("amount", it.amount())
                 .put("currency", it.currency())
                 .put("day", it.day().toString());
-        return new FormPrefill(data, Map.of(), it.byFirm() ? BY_FIRM : Map.of());
     }
 
     @Override
@@ -75,16 +75,16 @@ public class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
     List<FieldError> wrong(Encounter encounter, Deal before, CorrectDealForm form) {
         return before.byFirm()
                 ? List.of()
-                : firms.withItself(encounter, requireNonNull(form.seller()), "buyer", requireNonNull(form.buyer()));
+                : firms.withItself(encounter.initiative(), requireNonNull(form.seller()), "buyer", requireNonNull(form.buyer()));
     }
 
     @Override
     Deal corrected(Encounter encounter, Deal before, CorrectDealForm form) {
         return new Deal(
                 before.id(),
-                before.encounter(),
+                encounter.initiative(), DealChannel.EVENT, encounter.id(), encounter.name(),
                 firms.firm(requireNonNull(form.seller())),
-                form.buyer() == null ? null : firms.party(encounter, form.buyer()),
+                form.buyer() == null ? null : firms.party(encounter.initiative(), form.buyer()),
                 form.what() == null ? null : form.what().strip(),
                 requireNonNull(form.amount()),
                 requireNonNull(form.currency()),

@@ -1,5 +1,6 @@
 package org.hito.firms.deal;
 
+import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -8,20 +9,19 @@ import org.hito.firms.need.Need;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a firm sold by what began at an encounter.
+ * A sale that a firm made through the initiative.
  *
- * @param buyer null where the firm told only how much
+ * @param encounter null unless the channel is EVENT, as is {@code encounterName}
+ * @param buyer null if the firm reported only the amount
  * @param amount in that currency: nothing is converted
- * @param byFirm whether the firm said so when it was asked afterwards
+ * @param byFirm whether the firm reported it in the follow-up of an encounter
  */
-public record Deal(
-        UUID id,
-        UUID encounter,
-        Need.Firm seller,
-        @Nullable Party buyer,
-        @Nullable String what,
-        BigDecimal amount,
-        String currency,
-        LocalDate day,
-        boolean byFirm,
-        Instant at) {}
+@Schema(name = "InitiativeDeal")
+public record Deal(UUID id, UUID initiative, DealChannel channel, @Nullable UUID encounter, @Nullable String encounterName, Need.Firm seller,
+        @Nullable Party buyer, @Nullable String what, BigDecimal amount, String currency, LocalDate day, boolean byFirm, Instant at) {
+
+    /** The page that shows the deal. */
+    String page() {
+        return encounter == null ? "/initiatives/" + initiative + "/deals" : "/encounters/" + encounter;
+    }
+}

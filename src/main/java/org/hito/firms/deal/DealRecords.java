@@ -3,6 +3,11 @@ package org.hito.firms.deal;
 import static org.hito.audit.Comparison.NOTHING;
 import static org.hito.audit.record.ReadRule.TEAM;
 
+import org.hito.organisation.register.LivingOrganisation;
+import org.jspecify.annotations.Nullable;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.Searchable;
+import org.hito.audit.record.LiveTable;
 import java.util.List;
 import java.util.Set;
 import org.hito.audit.Comparison;
@@ -13,11 +18,19 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
-/** Declares the results of encounters: deals, and contacts that firms agreed to continue. */
+/** Declares deals, and the contacts that firms agreed at an encounter. */
 @Component
 class DealRecords implements RecordDeclaration {
 
     private static final String ENCOUNTER = "encounter";
+    private static final String LIST = "/initiatives/{id}/deals";
+    private static final String WITH_ENCOUNTER = "encounter_deal it LEFT JOIN encounter e ON e.id = it.encounter ";
+    private static final String INITIATIVE = "coalesce(it.initiative, e.initiative)";
+    private static final String PAGE = "/initiatives/{" + INITIATIVE + "}/deals";
+    private static final String DEAL_TERMS =
+            """
+            'seller', t.seller, 'buyer', t.buyer, 'buyerName', t.buyer_name, 'what', t.what, 'amount', t.amount, 'currency', t.currency, 'day', t.day
+            """;
 
     private final TrailedRows rows;
 
@@ -35,9 +48,15 @@ class DealRecords implements RecordDeclaration {
                                 "business.deal-recorded",
                                 "business.deal-removed",
                                 "business.sales-told")
+                        .events(DealTrail.DIRECT_RECORDED, DealTrail.DIRECT_CORRECTED, DealTrail.DIRECT_REMOVED)
                         .keepsOrganisation("seller", "buyer")
                         .address("/deals/{id}")
-                        .titledByNameOf("encounter", "encounter")
+                        .titledBy("coalesce((SELECT name FROM encounter WHERE id = it.encounter), it.what)")
+                        .listedOn(LIST)
+                        .shownOn(PageContent.initiative(LIST, DealTrail.DEAL))
+                        .searchable(Searchable.of("deal", WITH_ENCOUNTER, "it.what", PAGE)
+                                .matching("it.what || ' ' || it.buyer_name").inInitiative(INITIATIVE).noting("it.buyer_name").dated("it.day"))
+                        .liveTable(liveTable())
                         .comparedBy(this::comparisons),
                 RecordType.of("agreed-contact", "encounter_contact")
                         .readableBy(TEAM)
@@ -47,8 +66,23 @@ class DealRecords implements RecordDeclaration {
                         .titledByNameOf("encounter", "encounter"));
     }
 
+    private static LiveTable liveTable() {
+        String from = WITH_ENCOUNTER + LivingOrganisation.join("s", "it.seller") + "LEFT " + LivingOrganisation.join("b", "it.buyer");
+        return LiveTable.of("deals", from, PAGE)
+                .initiative(INITIATIVE)
+                .code("channel", "coalesce(it.channel, 'EVENT')", "DealChannel")
+                .reference("event", "e.id", "e.name")
+                .reference("seller", "s.id", "s.name")
+                .reference("buyer", "b.id", "coalesce(b.name, it.buyer_name)")
+                .text("concept", "it.what")
+                .decimal("amount", "it.amount")
+                .text("currency", "it.currency")
+                .date("date", "it.day");
+    }
+
     private List<Comparison> comparisons() {
         return List.of(
+                directDeals(),
                 came(
                                 DealTrail.DEAL,
                                 Set.of(
@@ -56,10 +90,7 @@ class DealRecords implements RecordDeclaration {
                                         "business.sales-told",
                                         "business.deal-corrected",
                                         "business.deal-removed"),
-                                """
-                                'seller', t.seller, 'buyer', t.buyer, 'buyerName', t.buyer_name, 'what', t.what, 'amount', t.amount,
-                                'currency', t.currency, 'day', t.day) AS "terms:json" FROM encounter_deal t
-                                """)
+                                DEAL_TERMS + ") AS \"terms:json\" FROM encounter_deal t")
                         .alwaysEntered(),
                 // earlier versions did not say which one an entry is about
                 came(
@@ -82,9 +113,21 @@ class DealRecords implements RecordDeclaration {
                                 ENCOUNTER,
                                 "SELECT t.id AS " + kind + ", t.encounter, e.initiative, jsonb_build_object(" + terms
                                         + " JOIN encounter e ON e.id = t.encounter"),
-                        (event, told) -> told == null && event.endsWith("-removed")
-                                ? NOTHING
-                                : Reading.unlessErased(event, told))
+                        DealRecords::loggedTerms)
                 .since(DealTrail.TERMS);
+    }
+
+    private Comparison directDeals() {
+        String query =
+                """
+                SELECT t.id AS deal, t.initiative, jsonb_build_object(%s, 'dealChannel', t.channel) AS "terms:json"
+                FROM encounter_deal t WHERE t.encounter IS NULL
+                """.formatted(DEAL_TERMS);
+        return new Comparison(DealTrail.DEAL, Set.of(DealTrail.DIRECT_RECORDED, DealTrail.DIRECT_CORRECTED, DealTrail.DIRECT_REMOVED), List.of(DealTrail.DEAL), List.of(DealTrail.TERMS), Match.LAST,
+                rows.of(LIST, "initiative", query), DealRecords::loggedTerms).since(DealTrail.TERMS).alwaysEntered();
+    }
+
+    private static @Nullable Object loggedTerms(String event, @Nullable Object terms) {
+        return terms == null && event.endsWith("-removed") ? NOTHING : Reading.unlessErased(event, terms);
     }
 }

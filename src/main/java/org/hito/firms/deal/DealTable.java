@@ -1,5 +1,6 @@
 package org.hito.firms.deal;
 
+import java.util.Optional;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
@@ -23,8 +24,9 @@ class DealTable {
     private static final String DEALS =
             """
             SELECT d.id, d.encounter, s.id AS seller_id, s.name AS seller_name, b.id AS buyer_id, coalesce(b.name, d.buyer_name) AS buyer_name,
-              d.what, d.amount, d.currency, d.day, d.question IS NOT NULL AS by_firm, d.at
-            FROM encounter_deal d JOIN encounter e ON e.id = d.encounter
+              d.what, d.amount, d.currency, d.day, d.question IS NOT NULL AS by_firm, d.at,
+              coalesce(d.initiative, e.initiative) AS initiative, coalesce(d.channel, 'EVENT') AS channel, e.name AS encounter_name
+            FROM encounter_deal d LEFT JOIN LATERAL (SELECT initiative, name FROM encounter WHERE id = d.encounter OFFSET 0) e ON true
             """
                     + LivingOrganisation.join("s", "d.seller") + "LEFT " + LivingOrganisation.join("b", "d.buyer");
     private static final String NEWEST = " ORDER BY d.day DESC, d.at DESC, d.id";
@@ -56,10 +58,18 @@ class DealTable {
     private record Of(UUID encounter) {}
 
     List<Deal> ofInitiative(UUID initiative) {
-        return jdbc.sql(DEALS + " WHERE e.initiative = ?" + NEWEST)
-                .param(initiative)
+        return jdbc.sql(DEALS + " WHERE d.initiative = :id OR d.encounter = ANY (ARRAY(SELECT id FROM encounter WHERE initiative = :id))" + NEWEST)
+                .param("id", initiative)
                 .query(DEAL)
                 .list();
+    }
+
+    Optional<Deal> direct(UUID id) {
+        return jdbc.sql(DEALS + " WHERE d.id = ? AND d.encounter IS NULL").param(id).query(DEAL).optional();
+    }
+
+    void lock(UUID deal) {
+        jdbc.sql("SELECT id FROM encounter_deal WHERE id = ? FOR UPDATE").param(deal).query(UUID.class).optional();
     }
 
     List<Deal> ofSeller(UUID firm) {
@@ -94,11 +104,13 @@ class DealTable {
         Party buyer = it.buyer();
         jdbc.sql(
                         """
-                        INSERT INTO encounter_deal (id, encounter, seller, buyer, buyer_name, what, amount, currency, day, question, person, at)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                        INSERT INTO encounter_deal (id, encounter, initiative, channel, seller, buyer, buyer_name, what, amount, currency, day, question, person, at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .param(it.id())
                 .param(it.encounter())
+                .param(it.encounter() == null ? it.initiative() : null)
+                .param(storedChannel(it))
                 .param(it.seller().id())
                 .param(buyer == null ? null : buyer.id())
                 .param(buyer == null ? null : buyer.name())
@@ -133,7 +145,7 @@ class DealTable {
         Party buyer = it.buyer();
         jdbc.sql(
                         """
-                        UPDATE encounter_deal SET seller = ?, buyer = ?, buyer_name = ?, what = ?, amount = ?, currency = ?, day = ?
+                        UPDATE encounter_deal SET seller = ?, buyer = ?, buyer_name = ?, what = ?, amount = ?, currency = ?, day = ?, channel = ?
                         WHERE id = ?
                         """)
                 .param(it.seller().id())
@@ -142,9 +154,11 @@ class DealTable {
                 .param(it.what())
                 .param(it.amount())
                 .param(it.currency())
-                .param(it.day())
-                .param(it.id())
-                .update();
+                .param(it.day()).param(storedChannel(it)).param(it.id()).update();
+    }
+
+    private static @Nullable String storedChannel(Deal it) {
+        return it.encounter() == null ? it.channel().name() : null;
     }
 
     void correct(AgreedContact it) {
@@ -168,7 +182,7 @@ class DealTable {
     /** Null where there is none such. */
     @Nullable
     UUID encounterOfDeal(UUID id) {
-        return encounter("SELECT encounter FROM encounter_deal WHERE id = ?", id);
+        return encounter("SELECT encounter FROM encounter_deal WHERE id = ? AND encounter IS NOT NULL", id);
     }
 
     /** Null where there is none such. */

@@ -16,6 +16,10 @@ class DealTrail {
     static final String DEAL = "deal";
     static final String CONTACT = "contact";
 
+    static final String DIRECT_RECORDED = "business.direct-deal-recorded";
+    static final String DIRECT_CORRECTED = "business.direct-deal-corrected";
+    static final String DIRECT_REMOVED = "business.direct-deal-removed";
+
     /** All that was agreed, as it stands from then on. */
     static final String TERMS = "terms";
 
@@ -46,6 +50,16 @@ class DealTrail {
                 .with(TERMS, terms(it)));
     }
 
+    void direct(String event, Deal it, @Nullable String grounds) {
+        TrailEntry entry = TrailEntry.of(AuditStream.initiative(it.initiative()), event)
+                .with(DEAL, it.id().toString())
+                .with("firm", it.seller().name())
+                .with("amount", it.amount())
+                .with("currency", it.currency())
+                .with("grounds", grounds);
+        trail.record(event.equals(DIRECT_REMOVED) ? entry : entry.with(TERMS, terms(it)));
+    }
+
     static Map<String, @Nullable Object> terms(Deal it) {
         Map<String, @Nullable Object> terms = new LinkedHashMap<>();
         terms.put("seller", it.seller().id().toString());
@@ -54,6 +68,9 @@ class DealTrail {
         terms.put("amount", it.amount());
         terms.put("currency", it.currency());
         terms.put("day", it.day().toString());
+        if (it.encounter() == null) {
+            terms.put("dealChannel", it.channel().name());
+        }
         return terms;
     }
 

@@ -1,20 +1,27 @@
 package org.hito.firms.deal;
 
+import java.util.stream.Collectors;
+import java.math.BigDecimal;
+import java.util.TreeMap;
+import java.util.Map;
+import org.hito.initiative.InitiativeAccess;
 import java.util.List;
 import java.util.UUID;
 import org.hito.firms.encounter.Encounters;
 import org.springframework.stereotype.Component;
 
-/** What came of encounters, for whoever sees them. */
+/** Reads the deals and agreed contacts that the current user may see. */
 @Component
 public class Deals {
 
     private final DealTable table;
     private final Encounters encounters;
+    private final InitiativeAccess access;
 
-    Deals(DealTable table, Encounters encounters) {
+    Deals(DealTable table, Encounters encounters, InitiativeAccess access) {
         this.table = table;
         this.encounters = encounters;
+        this.access = access;
     }
 
     /** Newest first. */
@@ -22,19 +29,30 @@ public class Deals {
         return table.of(encounters.get(encounter).id());
     }
 
+    /** With and without an event, newest first. */
+    public List<Deal> ofInitiative(UUID initiative) {
+        access.atWork(initiative);
+        return table.ofInitiative(initiative);
+    }
+
+    /** The sum for each currency. */
+    public static Map<String, BigDecimal> totals(List<Deal> deals) {
+        return deals.stream().collect(Collectors.toMap(Deal::currency, Deal::amount, BigDecimal::add, TreeMap::new));
+    }
+
     /** In the order in which they were told. */
     public List<AgreedContact> contacts(UUID encounter) {
         return table.contacts(encounters.get(encounter).id());
     }
 
-    /** What a firm sold at encounters of initiatives whose work the acting person sees. */
+    /** What a firm sold in initiatives whose work the acting person sees. */
     public List<Deal> ofSeller(UUID firm) {
         return allOfSeller(firm).stream()
-                .filter(it -> encounters.sees(encounters.known(it.encounter()).initiative()))
+                .filter(it -> encounters.sees(it.initiative()))
                 .toList();
     }
 
-    /** The same at all encounters, for the firm itself. */
+    /** The same in all initiatives, for the firm itself. */
     List<Deal> allOfSeller(UUID firm) {
         return table.ofSeller(firm);
     }

@@ -56,15 +56,15 @@ class EncounterFirms {
     }
 
     /** What is wrong where a firm is named as its own other side. */
-    List<FieldError> withItself(Encounter it, String firm, String field, String other) {
-        return UUID.fromString(firm).equals(party(it, other).id())
+    List<FieldError> withItself(UUID initiative, String firm, String field, String other) {
+        return UUID.fromString(firm).equals(party(initiative, other).id())
                 ? List.of(new FieldError(field, "option", java.util.Map.of("kind", "itself")))
                 : List.of();
     }
 
     /** Whom the register does not know is kept by name: buyers come from everywhere. */
-    Party party(Encounter it, String name) {
-        UUID known = register.meant(it.initiative(), name).orElse(null);
+    Party party(UUID initiative, String name) {
+        UUID known = register.meant(initiative, name).orElse(null);
         return new Party(known, known == null ? name.strip() : organisations.name(known));
     }
 }

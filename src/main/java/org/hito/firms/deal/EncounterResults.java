@@ -73,7 +73,7 @@ public class EncounterResults {
                 }
             }
         }
-        table.ofInitiative(initiative).forEach(deal -> {
+        table.ofInitiative(initiative).stream().filter(deal -> deal.encounter() != null).forEach(deal -> {
             Encounter it = Objects.requireNonNull(all.get(deal.encounter()));
             Sum sum = sum(
                     sums, by, it, deal.day(), deal.seller().id(), deal.seller().name());

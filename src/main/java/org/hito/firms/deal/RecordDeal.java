@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
         status = HttpStatus.CREATED,
         notice = "encounter.sell.done")
 @CommandForm(title = "encounter.sell")
-public class RecordDeal implements FormCommand<Encounter, Deal> {
+public class RecordDeal implements FormCommand<Encounter, EncounterDeal> {
 
     private final EncounterFirms firms;
     private final DealTable table;
@@ -64,15 +64,15 @@ public class RecordDeal implements FormCommand<Encounter, Deal> {
     }
 
     @Override
-    public Deal execute(Encounter encounter, FormInput input) {
+    public EncounterDeal execute(Encounter encounter, FormInput input) {
         RecordDealForm form =
                 input.validate(RecordDealForm.class, answers -> answers.notBefore("day", encounter.firstDay()));
-        input.reject(firms.withItself(encounter, form.seller(), "buyer", form.buyer()));
+        input.reject(firms.withItself(encounter.initiative(), form.seller(), "buyer", form.buyer()));
         Deal made = new Deal(
                 UUID.randomUUID(),
-                encounter.id(),
+                encounter.initiative(), DealChannel.EVENT, encounter.id(), encounter.name(),
                 firms.firm(form.seller()),
-                firms.party(encounter, form.buyer()),
+                firms.party(encounter.initiative(), form.buyer()),
                 form.what().strip(),
                 form.amount(),
                 form.currency(),
@@ -81,6 +81,6 @@ public class RecordDeal implements FormCommand<Encounter, Deal> {
                 clock.instant());
         table.add(made, null, currentActor.person());
         trail.sold(encounter, made);
-        return made;
+        return EncounterDeal.of(made);
     }
 }

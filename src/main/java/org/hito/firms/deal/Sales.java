@@ -104,9 +104,10 @@ public class Sales implements FirmAsk {
         Instant now = clock.instant();
         table.opinion(question.id(), Objects.requireNonNull(form.content()), now);
         if (Objects.requireNonNull(form.sold()).signum() > 0) {
+            Encounter encounter = encounter(question);
             Deal made = new Deal(
                     UUID.randomUUID(),
-                    encounter(question).id(),
+                    encounter.initiative(), DealChannel.EVENT, encounter.id(), encounter.name(),
                     question.firm(),
                     null,
                     null,
@@ -116,7 +117,7 @@ public class Sales implements FirmAsk {
                     true,
                     now);
             table.add(made, question.id(), currentActor.get().person());
-            trail.sold(encounter(question), made);
+            trail.sold(encounter, made);
         }
     }
 

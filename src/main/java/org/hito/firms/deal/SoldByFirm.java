@@ -5,11 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.firms.encounter.Encounters;
 import org.hito.organisation.register.AboutOrganisation;
 import org.hito.organisation.register.Organisation;
 import org.hito.platform.web.Amounts;
@@ -19,26 +17,24 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** On the page of a firm stands what it sold by encounters. */
+/** Shows a firm's sales on its page. */
 @Component
 @Order(2)
 class SoldByFirm implements AboutOrganisation {
 
     private final Deals deals;
-    private final Encounters encounters;
     private final Amounts amounts;
     private final MessageSource messages;
 
-    SoldByFirm(Deals deals, Encounters encounters, Amounts amounts, MessageSource messages) {
+    SoldByFirm(Deals deals, Amounts amounts, MessageSource messages) {
         this.deals = deals;
-        this.encounters = encounters;
         this.amounts = amounts;
         this.messages = messages;
     }
 
     @Override
     public Optional<Section> about(Organisation organisation) {
-        return told(deals.ofSeller(organisation.id()), it -> "/encounters/" + it.encounter());
+        return told(deals.ofSeller(organisation.id()), Deal::page);
     }
 
     /** A firm reads all that it sold; encounters are pages of the team. */
@@ -52,7 +48,7 @@ class SoldByFirm implements AboutOrganisation {
             return Optional.empty();
         }
         Map<String, BigDecimal> sums =
-                sold.stream().collect(Collectors.toMap(Deal::currency, Deal::amount, BigDecimal::add, TreeMap::new));
+                Deals.totals(sold);
         return Optional.of(new Section(
                 Topic.SOLD,
                 text("encounter.firm-sold"),
@@ -73,7 +69,7 @@ class SoldByFirm implements AboutOrganisation {
         String what = Objects.requireNonNullElseGet(it.what(), () -> text("encounter.sold.told"));
         String note = Stream.of(
                         it.buyer() == null ? "" : it.buyer().name(),
-                        encounters.known(it.encounter()).name())
+                        Objects.requireNonNullElseGet(it.encounterName(), () -> text("DealChannel." + it.channel())))
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" · "));
         return new Line(amounts.of(it.amount(), it.currency()) + " · " + what, note, null, path, it.day());

@@ -1,5 +1,6 @@
 package org.hito.firms.leaving;
 
+import org.hito.firms.need.AnswerKind;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -27,14 +28,19 @@ class AnsweredNeeds implements FirmEvents {
     public List<FirmEvent> of(UUID initiative) {
         return needs.of(initiative).stream()
                 .filter(it -> it.standing() == NeedStanding.ANSWERED)
-                .flatMap(this::told)
+                .flatMap(it -> Stream.concat(told(it), referred(it)))
                 .toList();
+    }
+
+    private static Stream<FirmEvent> referred(Need need) {
+        return need.firm() == null || need.referred() == null ? Stream.empty()
+                : Stream.of(new FirmEvent(need.firm().id(), Kind.GOT, need.referred().day()));
     }
 
     private Stream<FirmEvent> told(Need need) {
         Answer answer = need.answer();
         Need.Firm firm = need.firm();
-        if (answer == null || firm == null) {
+        if (answer == null || answer.kind() == AnswerKind.NOTHING || firm == null) {
             return Stream.empty();
         }
         FirmEvent got = new FirmEvent(firm.id(), Kind.GOT, calendar.dayOf(answer.at()));

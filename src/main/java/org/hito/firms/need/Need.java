@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param firm null where a form of the phases names nobody of the register
  * @param person who recorded it, null where the firm did
  * @param answer the one that holds
+ * @param referred its latest referral that is pending or succeeded; such a need counts as answered
  */
 public record Need(
         UUID id,
@@ -23,12 +24,18 @@ public record Need(
         LocalDate saidOn,
         @Nullable UUID person,
         Instant at,
-        @Nullable Answer answer) {
+        @Nullable Answer answer,
+        @Nullable ReferredTo referred) {
 
     public record Firm(UUID id, String name) {}
 
+    public record ReferredTo(String institution, LocalDate day) {}
+
     @JsonProperty
     public NeedStanding standing() {
+        if (referred != null) {
+            return NeedStanding.ANSWERED;
+        }
         return answer == null
                 ? NeedStanding.OPEN
                 : answer.kind() == AnswerKind.NOTHING ? NeedStanding.NOT_ANSWERED : NeedStanding.ANSWERED;

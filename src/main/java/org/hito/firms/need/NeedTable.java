@@ -1,5 +1,6 @@
 package org.hito.firms.need;
 
+import org.hito.platform.ReadOnce;
 import java.sql.Timestamp;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,9 @@ class NeedTable {
                 coalesce(a.service, a.project, a.encounter) AS answer_about, coalesce(s.name, p.name, e.name) AS answer_name, a.words AS answer_words,
                 a.ask_on AS answer_ask_on, a.person AS answer_person, a.at AS answer_at, t.gained AS answer_outcome_gained,
                 t.content AS answer_outcome_content, t.at AS answer_outcome_at,
-                CASE WHEN a.id IS NULL THEN 'OPEN' WHEN a.kind = 'NOTHING' THEN 'NOT_ANSWERED' ELSE 'ANSWERED' END AS standing
+                r.institution AS referred_institution, r.referred_on AS referred_day,
+                CASE WHEN r.institution IS NOT NULL THEN 'ANSWERED'
+                  WHEN a.id IS NULL THEN 'OPEN' WHEN a.kind = 'NOTHING' THEN 'NOT_ANSWERED' ELSE 'ANSWERED' END AS standing
               FROM business_need n
               LEFT JOIN LATERAL (SELECT id, name FROM organisation_view WHERE id = n.organisation OFFSET 0) o ON true
               LEFT JOIN LATERAL (SELECT * FROM business_answer WHERE need = n.id ORDER BY at DESC, id LIMIT 1) a ON true
@@ -33,6 +36,8 @@ class NeedTable {
               LEFT JOIN LATERAL (SELECT name FROM (%s) named WHERE id = a.project OFFSET 0) p ON true
               LEFT JOIN LATERAL (SELECT name FROM encounter WHERE id = a.encounter OFFSET 0) e ON true
               LEFT JOIN business_outcome t ON t.answer = a.id
+              LEFT JOIN LATERAL (SELECT institution, referred_on FROM business_referral
+                WHERE need = n.id AND outcome IN ('PENDING', 'OBTAINED') ORDER BY referred_on DESC, id LIMIT 1) r ON true
             ) n
             """;
 
@@ -77,11 +82,11 @@ class NeedTable {
 
     /** All of a firm, in whatever initiative. */
     List<Need> ofFirm(UUID organisation) {
-        return jdbc.sql(select + " WHERE organisation = ? ORDER BY at DESC, id DESC")
-                .param(organisation)
-                .query(ROW)
-                .list();
+        return ReadOnce.read(new OfFirm(organisation), () -> jdbc.sql(select + " WHERE organisation = ? ORDER BY at DESC, id DESC")
+                .param(organisation).query(ROW).list());
     }
+
+    private record OfFirm(UUID organisation) {}
 
     /** The need to which an answer was given. */
     Optional<Need> answeredBy(UUID answer) {
@@ -132,8 +137,9 @@ class NeedTable {
                 .list();
     }
 
-    void drop(UUID id) {
-        jdbc.sql("DELETE FROM business_need WHERE id = ?").param(id).update();
+    /** Returns false for a need with referrals, which stays. */
+    boolean drop(UUID id) {
+        return jdbc.sql("DELETE FROM business_need n WHERE id = ? AND NOT EXISTS (SELECT 1 FROM business_referral WHERE need = n.id)").param(id).update() == 1;
     }
 
     void answer(UUID need, Answer it) {

@@ -52,7 +52,7 @@ public class PhaseNeeds {
                         .toList());
     }
 
-    /** The needs of a form as they stand now; those that it no longer names go, unless they were answered. */
+    /** The needs of a form as they stand now; those that it no longer names go, unless they were answered or referred. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void tell(UUID initiative, String form, List<Named> told) {
         tell(initiative, form, told, calendar.today());
@@ -70,8 +70,9 @@ public class PhaseNeeds {
             }
         }
         before.stream().filter(it -> it.answer() == null).forEach(it -> {
-            table.drop(it.id());
-            trail.dropped(it);
+            if (table.drop(it.id())) {
+                trail.dropped(it);
+            }
         });
     }
 

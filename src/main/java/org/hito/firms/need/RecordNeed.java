@@ -176,6 +176,7 @@ public class RecordNeed implements FormCommand<Initiative, Need> {
                 day,
                 currentActor.get().person(),
                 clock.instant(),
+                null,
                 null);
         table.add(made, form);
         trail.recorded(made);

@@ -77,13 +77,17 @@ class NeedsOfFirm implements AboutOrganisation {
         return new Line(
                 it.what(),
                 answer == null
-                        ? text("business.firm-needs.waiting")
+                        ? withoutAnswer(it)
                         : Stream.of(Objects.requireNonNullElse(answer.name(), ""), answer.words())
                                 .filter(words -> !words.isEmpty())
                                 .collect(Collectors.joining(": ")),
                 it.standing().name(),
                 null,
                 it.saidOn());
+    }
+
+    private String withoutAnswer(Need it) {
+        return it.referred() == null ? text("business.firm-needs.waiting") : text("referral.to", it.referred().institution());
     }
 
     private @Nullable String note(@Nullable Answer answer) {

@@ -125,6 +125,8 @@ public final class GrowingPages {
                         ONE + "/diagram/times/cases?model=initiative-lifecycle&" + then,
                         ONE + "/encounters?" + then,
                         ONE + "/needs?" + then,
+                        ONE + "/deals?" + then,
+                        ONE + "/directory?" + then,
                         "/bodies/{council}/members",
                         ONE));
         pages.put(

@@ -62,6 +62,7 @@ class ListExportIT {
                 "/initiatives/{initiative}/anchors",
                 "/initiatives/{initiative}/commitments",
                 "/initiatives/{initiative}/encounters",
+                "/initiatives/{initiative}/deals",
                 "/initiatives/{initiative}/networks",
                 "/initiatives/{initiative}/needs",
                 "/initiatives/{initiative}/services",

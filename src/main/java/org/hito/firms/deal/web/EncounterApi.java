@@ -1,5 +1,6 @@
 package org.hito.firms.deal.web;
 
+import org.hito.firms.deal.EncounterDeal;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.firms.deal.AgreedContact;
@@ -76,11 +77,11 @@ class EncounterApi {
 
     @GetMapping("/api/encounters/{id}/deals")
     @Operation(summary = "List the sales that resulted from an encounter")
-    PageOf<Deal> deals(
+    PageOf<EncounterDeal> deals(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        return PageOf.of(deals.of(of(id)), after, PageLimit.of(limit), Deal::id);
+        return PageOf.of(deals.of(of(id)), after, PageLimit.of(limit), Deal::id).map(EncounterDeal::of);
     }
 
     static UUID of(String id) {

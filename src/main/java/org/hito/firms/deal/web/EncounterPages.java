@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.command.Commands;
 import org.hito.firms.deal.Deals;
 import org.hito.firms.deal.EncounterResults;
@@ -124,9 +123,7 @@ class EncounterPages {
         model.addAttribute("deals", deals.of(it.id()));
         model.addAttribute(
                 "sold",
-                deals.of(it.id()).stream()
-                        .collect(Collectors.toMap(
-                                deal -> deal.currency(), deal -> deal.amount(), (a, b) -> a.add(b), TreeMap::new)));
+                Deals.totals(deals.of(it.id())));
         model.addAttribute("records", commands.permits(ConveneEncounter.class, initiatives.get(it.initiative())));
         model.addAttribute("plans", commands.permits(PlanMeetings.class, it));
         model.addAttribute("changes", commands.permits(ChangeEncounter.class, it));

@@ -27,7 +27,7 @@ class FirmsMenu {
 
     @Bean
     SectionPage needsSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 30, "menu.initiative.needs", "/needs")
+        return SectionPage.of(InitiativeSection.FIRMS, 30, "menu.initiative.needs", "/needs").including("/referrals")
                 .when(Reader::seesWork);
     }
 
@@ -40,6 +40,11 @@ class FirmsMenu {
     SectionPage eventsSectionPage() {
         return SectionPage.of(InitiativeSection.FIRMS, 50, "menu.initiative.events", "/encounters")
                 .when(Reader::seesWork);
+    }
+
+    @Bean
+    SectionPage tradeSectionPage() {
+        return SectionPage.of(InitiativeSection.FIRMS, 55, "menu.initiative.trade", "/directory").including("/deals").when(Reader::seesWork);
     }
 
     @Bean

@@ -1,5 +1,8 @@
 package org.hito.firms.overview.web;
 
+import org.hito.firms.referral.Referral;
+import java.util.List;
+import org.hito.firms.referral.Referrals;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.firms.need.Need;
@@ -20,9 +23,11 @@ import org.springframework.web.bind.annotation.RestController;
 class NeedApi {
 
     private final Needs needs;
+    private final Referrals referrals;
 
-    NeedApi(Needs needs) {
+    NeedApi(Needs needs, Referrals referrals) {
         this.needs = needs;
+        this.referrals = referrals;
     }
 
     @GetMapping("/api/initiatives/{id}/needs")
@@ -39,6 +44,12 @@ class NeedApi {
     @Operation(summary = "Read a firm's need")
     Need one(@PathVariable String id) {
         return needs.get(of(id));
+    }
+
+    @GetMapping("/api/needs/{id}/referrals")
+    @Operation(summary = "List the referrals of a need, newest first")
+    PageOf<Referral> referrals(@PathVariable String id, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+        return PageOf.of(referrals.of(List.of(needs.get(of(id)))), after, PageLimit.of(limit), Referral::id);
     }
 
     static UUID of(String id) {

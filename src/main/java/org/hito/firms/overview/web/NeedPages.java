@@ -1,5 +1,6 @@
 package org.hito.firms.overview.web;
 
+import org.hito.firms.referral.Referrals;
 import java.util.List;
 import java.util.UUID;
 import org.hito.command.Commands;
@@ -41,6 +42,7 @@ class NeedPages {
     private final People people;
     private final Initiatives initiatives;
     private final Commands commands;
+    private final Referrals referrals;
 
     NeedPages(
             Needs needs,
@@ -50,7 +52,7 @@ class NeedPages {
             InitiativeFrames frames,
             People people,
             Initiatives initiatives,
-            Commands commands) {
+            Commands commands, Referrals referrals) {
         this.needs = needs;
         this.record = record;
         this.questions = questions;
@@ -59,6 +61,7 @@ class NeedPages {
         this.people = people;
         this.initiatives = initiatives;
         this.commands = commands;
+        this.referrals = referrals;
     }
 
     @GetMapping("/initiatives/{id}/needs")
@@ -103,6 +106,7 @@ class NeedPages {
     String one(@PathVariable String id, Model model) {
         Need need = needs.get(NeedApi.of(id));
         model.addAttribute("it", need);
+        model.addAttribute("referrals", referrals.of(List.of(need)));
         model.addAttribute("initiative", frames.of(need.initiative()));
         model.addAttribute("records", commands.permits(AnswerNeed.class, need));
         model.addAttribute("written", questions.writtenOn(need.id()).orElse(null));

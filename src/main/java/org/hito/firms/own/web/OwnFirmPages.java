@@ -1,5 +1,7 @@
 package org.hito.firms.own.web;
 
+import org.hito.organisation.register.Organisation;
+import org.hito.firms.directory.OwnDirectory;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.UUID;
@@ -52,14 +54,16 @@ class OwnFirmPages {
     private final TaskBrowserForm browser;
     private final FormCommands commands;
     private final Commands runner;
+    private final OwnDirectory directory;
 
     OwnFirmPages(
-            OwnFirm firm, Initiatives initiatives, TaskBrowserForm browser, FormCommands commands, Commands runner) {
+            OwnFirm firm, Initiatives initiatives, TaskBrowserForm browser, FormCommands commands, Commands runner, OwnDirectory directory) {
         this.firm = firm;
         this.initiatives = initiatives;
         this.browser = browser;
         this.commands = commands;
         this.runner = runner;
+        this.directory = directory;
     }
 
     /** A question with the name of who asks. */
@@ -67,7 +71,9 @@ class OwnFirmPages {
 
     @GetMapping
     String page(Model model) {
-        model.addAttribute("organisation", firm.get());
+        Organisation organisation = firm.get();
+        model.addAttribute("organisation", organisation);
+        model.addAttribute("directories", directory.initiativesOf(organisation.id()));
         model.addAttribute("glance", firm.glance());
         model.addAttribute("initiatives", firm.initiatives());
         model.addAttribute("encounters", firm.encounters());

@@ -16,7 +16,7 @@ class OrganisationMenu {
     MenuEntry directoryMenuEntry() {
         return MenuEntry.of(MenuSection.FIRMS, 10, "menu.directory", "/actors")
                 .onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR)
-                .including("/contacts", "/needs", "/encounters", "/networks", "/anchors");
+                .including("/contacts", "/needs", "/referrals", "/listings", "/encounters", "/networks", "/anchors");
     }
 
     @Bean

@@ -1,0 +1,26 @@
+package org.hito.firms.deal;
+
+import static java.util.Objects.requireNonNull;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.form.FieldError;
+import org.jspecify.annotations.Nullable;
+
+/** The answers of the forms that record and correct a direct deal. Only a correction has an action and grounds; a removal has nothing else. */
+record DirectDealForm(CorrectResult.@Nullable Action action, @Nullable DealChannel channel, @Nullable String seller, @Nullable String buyer,
+        @Nullable String what, @Nullable BigDecimal amount, @Nullable String currency, @Nullable LocalDate day, @Nullable String grounds) {
+
+    Deal toDeal(UUID id, UUID initiative, Instant at, EncounterFirms firms) {
+        return new Deal(id, initiative, requireNonNull(channel), null, null, firms.firm(requireNonNull(seller)),
+                firms.party(initiative, requireNonNull(buyer)), requireNonNull(what).strip(), requireNonNull(amount),
+                requireNonNull(currency), requireNonNull(day), false, at);
+    }
+
+    List<FieldError> errors(UUID initiative, EncounterFirms firms) {
+        return firms.withItself(initiative, requireNonNull(seller), "buyer", requireNonNull(buyer));
+    }
+}

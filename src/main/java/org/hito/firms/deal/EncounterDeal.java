@@ -1,0 +1,27 @@
+package org.hito.firms.deal;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.firms.need.Need;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A sale that resulted from an encounter.
+ *
+ * @param buyer null if the firm reported only the amount
+ * @param amount in that currency: nothing is converted
+ * @param byFirm whether the firm reported it in the follow-up
+ */
+@Schema(name = "Deal")
+public record EncounterDeal(UUID id, UUID encounter, Need.Firm seller, @Nullable Party buyer, @Nullable String what, BigDecimal amount,
+        String currency, LocalDate day, boolean byFirm, Instant at) {
+
+    public static EncounterDeal of(Deal it) {
+        return new EncounterDeal(it.id(), Objects.requireNonNull(it.encounter()), it.seller(), it.buyer(), it.what(), it.amount(),
+                it.currency(), it.day(), it.byFirm(), it.at());
+    }
+}

@@ -1,0 +1,66 @@
+package org.hito.firms.deal;
+
+import java.time.Clock;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.TeamAccess;
+import org.hito.organisation.enrolment.Participation;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.springframework.http.HttpStatus;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/** Records a participating firm's sale that did not result from an event. */
+@CommandRoute(name = "record-direct-deal", summary = "Record a sale without an event", page = "/initiatives/{id}/deals/new",
+        api = "POST /api/initiatives/{id}/deals", status = HttpStatus.CREATED, back = "/initiatives/{id}/deals", notice = "encounter.sell.done")
+@CommandForm(title = "encounter.sell")
+public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
+
+    private final EncounterFirms firms;
+    private final DealTable table;
+    private final DealTrail trail;
+    private final TeamAccess team;
+    private final Participation participation;
+    private final CurrentActor actor;
+    private final CommunityCalendar calendar;
+    private final Clock clock;
+
+    RecordDirectDeal(EncounterFirms firms, DealTable table, DealTrail trail, TeamAccess team, Participation participation, CurrentActor actor, CommunityCalendar calendar, Clock clock) {
+        this.firms = firms;
+        this.table = table;
+        this.trail = trail;
+        this.team = team;
+        this.participation = participation;
+        this.actor = actor;
+        this.calendar = calendar;
+        this.clock = clock;
+    }
+
+    @Override
+    public Permission permission(Initiative initiative) {
+        return team.permission(initiative);
+    }
+
+    @Override
+    public FormPrefill prefill(Initiative initiative) {
+        return new FormPrefill(JsonNodeFactory.instance.objectNode().put("day", calendar.today().toString()),
+                Map.of("firms", participation.options(initiative.id())));
+    }
+
+    @Override
+    public Deal execute(Initiative initiative, FormInput input) {
+        DirectDealForm form = input.validate(DirectDealForm.class);
+        input.reject(form.errors(initiative.id(), firms));
+        Deal deal = form.toDeal(UUID.randomUUID(), initiative.id(), clock.instant(), firms);
+        table.add(deal, null, actor.person());
+        trail.direct(DealTrail.DIRECT_RECORDED, deal, null);
+        return deal;
+    }
+}

@@ -1,0 +1,47 @@
+package org.hito.firms.directory;
+
+import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.RecordAccess;
+import org.hito.platform.NotFound;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The directory as the team and auditors read it. */
+@Component
+public class Listings implements SubjectLoader<Listing> {
+
+    static final String NOT_FOUND = "problem.listing-not-found";
+
+    private final ListingTable table;
+    private final RecordAccess access;
+
+    Listings(ListingTable table, RecordAccess access) {
+        this.table = table;
+        this.access = access;
+    }
+
+    public PageOf<Listing> search(UUID initiative, String terms, @Nullable String after, int limit) {
+        access.requireRead(ListingRecords.TYPE, initiative);
+        return table.search(initiative, terms, after, limit);
+    }
+
+    @Override
+    public Listing find(Target target) {
+        return table.listed(target.id(NOT_FOUND))
+                .filter(it -> access.mayRead(ListingRecords.TYPE, it.initiative()))
+                .orElseThrow(() -> new NotFound(NOT_FOUND));
+    }
+
+    @Override
+    public String page(Listing listing) {
+        return "/initiatives/" + listing.initiative() + "/directory";
+    }
+
+    @Override
+    public String title(Listing listing) {
+        return listing.firm();
+    }
+}

@@ -1,0 +1,47 @@
+package org.hito.firms.directory;
+
+import org.springframework.ui.Model;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
+import org.hito.firms.directory.OwnDirectory.Participant;
+import org.hito.identity.OpenToFirms;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+
+/** A firm's own account publishes or changes its listing. */
+@OpenToFirms
+@CommandRoute(name = "publish-own-listing", summary = "Publish or change your own firm's listing, with the fields offers, seeks, website and agreed",
+        page = "/firm/initiatives/{id}/listing", notice = "listing.published")
+@CommandForm(title = "listing.own")
+public class PublishOwnListing implements FormCommand<Participant, Listing>, Edit<Participant> {
+
+    private final ListingTable table;
+
+    PublishOwnListing(ListingTable table) {
+        this.table = table;
+    }
+
+    @Override
+    public Permission permission(Participant own) {
+        return own.initiative().status().work();
+    }
+
+    @Override
+    public FormPrefill prefill(Participant own) {
+        return own.listing() == null ? FormPrefill.NONE : FormPrefill.of(own.listing().formData());
+    }
+
+    @Override
+    public StartFormPage.Around layout(StartFormPage.Around standard, Participant own, Model model) {
+        return standard.keepingDraftsAt(standard.path() + "/draft");
+    }
+
+    @Override
+    public Listing execute(Participant own, FormInput input) {
+        return table.publish(own.initiative().id(), own.firm(), input.validate(ListingForm.class));
+    }
+}

@@ -1,0 +1,67 @@
+package org.hito.firms.directory.web;
+
+import org.hito.command.Commands;
+import org.hito.firms.directory.AddListing;
+import org.hito.firms.directory.Listing;
+import org.hito.firms.directory.Listings;
+import org.hito.firms.directory.OwnDirectory;
+import org.hito.firms.directory.PublishOwnListing;
+import org.hito.firms.directory.WithdrawListing;
+import org.hito.identity.OpenToFirms;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeFrames;
+import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.platform.past.TodayOnly;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** Shows the directory to the team and to participating firms. */
+@Controller
+class DirectoryPages {
+
+    private final Listings listings;
+    private final OwnDirectory own;
+    private final InitiativeAccess access;
+    private final InitiativeFrames frames;
+    private final Commands commands;
+
+    DirectoryPages(Listings listings, OwnDirectory own, InitiativeAccess access, InitiativeFrames frames, Commands commands) {
+        this.listings = listings;
+        this.own = own;
+        this.access = access;
+        this.frames = frames;
+        this.commands = commands;
+    }
+
+    @GetMapping("/initiatives/{id}/directory")
+    String forTeam(@PathVariable String id, @RequestParam(defaultValue = "") String q, @RequestParam(required = false) @Nullable String after, Model model) {
+        Initiative initiative = access.visible(Ids.ofInitiative(id));
+        PageOf<Listing> found = listings.search(initiative.id(), q, after, PageLimit.DEFAULT);
+        model.addAttribute("listings", found);
+        model.addAttribute("q", q);
+        model.addAttribute("initiative", frames.of(initiative));
+        model.addAttribute("mayPublish", commands.permits(AddListing.class, initiative));
+        model.addAttribute("mayWithdraw", !found.items().isEmpty() && commands.permits(WithdrawListing.class, found.items().get(0)));
+        return "business/directory";
+    }
+
+    /** Today only, because an earlier date would show withdrawn listings. */
+    @OpenToFirms
+    @TodayOnly
+    @GetMapping("/firm/initiatives/{id}/directory")
+    String forFirm(@PathVariable String id, @RequestParam(defaultValue = "") String q, @RequestParam(required = false) @Nullable String after, Model model) {
+        OwnDirectory.Participant reader = own.participant(id);
+        model.addAttribute("listings", own.search(reader, q, after, PageLimit.DEFAULT));
+        model.addAttribute("q", q);
+        model.addAttribute("own", reader);
+        model.addAttribute("mayPublish", commands.permits(PublishOwnListing.class, reader));
+        return "business/directory-own";
+    }
+}

@@ -1,0 +1,35 @@
+package org.hito.firms.directory.web;
+
+import org.hito.workflow.task.StartFormPage;
+import org.hito.command.NotACommand;
+import org.hito.firms.directory.PublishOwnListing;
+import org.hito.identity.OpenToFirms;
+import org.hito.platform.Ids;
+import org.hito.workflow.task.FormCommands;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** Autosaves the listing form of a firm's account, which cannot use the general route for drafts. */
+@Controller
+@OpenToFirms
+@NotACommand(NotACommand.Reason.FORM_SUPPORT)
+class OwnListingDrafts {
+
+    private final FormCommands commands;
+    private final StartFormPage page;
+
+    OwnListingDrafts(FormCommands commands, StartFormPage page) {
+        this.commands = commands;
+        this.page = page;
+    }
+
+    @PostMapping("/firm/initiatives/{id}/listing/draft")
+    ResponseEntity<Void> save(@PathVariable String id, @RequestParam MultiValueMap<String, String> params) {
+        page.keep(commands.form(PublishOwnListing.class, Ids.ofInitiative(id)), params);
+        return ResponseEntity.noContent().build();
+    }
+}

@@ -1,0 +1,64 @@
+package org.hito.firms.referral;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.firms.need.Need;
+import org.hito.firms.need.Needs;
+import org.hito.firms.referral.Referral.ReferralOutcome;
+import org.hito.organisation.register.AboutOrganisation;
+import org.hito.organisation.register.Organisation;
+import org.hito.platform.web.Amounts;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** Shows a firm's referrals on its page, to the team and to the firm itself. */
+@Component
+@Order(6)
+class ReferralsOfFirm implements AboutOrganisation {
+
+    private final Needs needs;
+    private final Referrals referrals;
+    private final Amounts amounts;
+    private final MessageSource messages;
+
+    ReferralsOfFirm(Needs needs, Referrals referrals, Amounts amounts, MessageSource messages) {
+        this.needs = needs;
+        this.referrals = referrals;
+        this.amounts = amounts;
+        this.messages = messages;
+    }
+
+    @Override
+    public Optional<Section> about(Organisation organisation) {
+        return section(needs.ofFirm(organisation.id()), true);
+    }
+
+    @Override
+    public Optional<Section> toItself(Organisation organisation) {
+        return section(needs.ofItself(organisation.id()), false);
+    }
+
+    private Optional<Section> section(List<Need> readable, boolean linked) {
+        Map<UUID, String> needed = readable.stream().collect(Collectors.toMap(Need::id, Need::what));
+        List<Line> lines = referrals.of(readable).stream()
+                .filter(it -> it.outcome() != ReferralOutcome.ANNULLED)
+                .map(it -> new Line(it.institution() + ": " + needed.get(it.need()), note(it), null, linked ? referrals.page(it) : null, it.referredOn()))
+                .toList();
+        return lines.isEmpty() ? Optional.empty() : Optional.of(new Section(Topic.NEEDS, text("referral.title"), null, lines, List.of()));
+    }
+
+    private String note(Referral it) {
+        return text("ReferralOutcome." + it.outcome())
+                + (it.amount() == null ? "" : " · " + amounts.of(it.amount(), "COP"))
+                + (it.notes() == null ? "" : " · " + it.notes());
+    }
+
+    private String text(String key) {
+        return messages.getMessage(key, null, LocaleContextHolder.getLocale());
+    }
+}
