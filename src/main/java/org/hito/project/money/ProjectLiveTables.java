@@ -121,14 +121,14 @@ final class ProjectLiveTables {
                 .date("date", "it.day")
                 .text("concept", "it.concept")
                 .text("payee", "it.payee")
-                .text("contractNumber", "it.contract_number")
-                .text("invoiceNumber", "it.invoice_number")
-                .text("budgetLine", "it.budget_line")
                 .code("category", "it.purpose", "SpentFor")
                 .decimal("amount", "it.amount")
                 .text("currency", "coalesce(c.currency, " + BUDGET_CURRENCY + ")")
                 .flag("cash", "c.in_kind IS NULL")
-                .flag("inProjectBudget", "it.project IS NOT NULL");
+                .flag("inProjectBudget", "it.project IS NOT NULL")
+                .text("contractNumber", "it.contract_number")
+                .text("invoiceNumber", "it.invoice_number")
+                .text("budgetLine", "it.budget_line");
     }
 
     private static String seesContribution(SearchScope scope, ProjectAccess access, String alias) {

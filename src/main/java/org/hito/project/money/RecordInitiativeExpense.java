@@ -46,7 +46,12 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
 
     /** An expense with the contribution and the project that it was charged to. At least one of them is set. */
     public record RecordedExpense(
-            BigDecimal amount, String currency, @Nullable UUID contribution, @Nullable UUID project) {}
+            BigDecimal amount, String currency, @Nullable UUID contribution, @Nullable UUID project, @Nullable String contractNumber, @Nullable String invoiceNumber, @Nullable String budgetLine) {
+
+        static RecordedExpense of(RecordInitiativeExpenseForm form, String currency, @Nullable UUID contribution, @Nullable UUID project) {
+            return new RecordedExpense(form.amount(), currency, contribution, project, form.contractNumber(), form.invoiceNumber(), form.budgetLine());
+        }
+    }
 
     private static final String SOURCE = "source";
 
@@ -107,7 +112,7 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
         data.removeIf(it -> it.isNull() || (it.isString() && it.asString().isBlank()));
         if (form.source().startsWith(ExpenseSources.CONTRIBUTION)) {
             Contribution charged = commands.submit(SpendContribution.class, id, data);
-            return new RecordedExpense(form.amount(), charged.currency(), id, charged.project());
+            return RecordedExpense.of(form, charged.currency(), id, charged.project());
         }
         // The project's form has another name for the date.
         data.set("spentOn", data.remove("day"));
@@ -118,7 +123,7 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
                     .map(it -> it.field().equals("spentOn") ? new FieldError("day", it.code(), it.args()) : it)
                     .toList());
         }
-        return new RecordedExpense(form.amount(), ProjectFunding.CURRENCY, null, id);
+        return RecordedExpense.of(form, ProjectFunding.CURRENCY, null, id);
     }
 
     @Override

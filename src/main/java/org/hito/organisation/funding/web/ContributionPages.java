@@ -50,12 +50,12 @@ class ContributionPages {
                 .column("date", it -> it.day())
                 .column("description", it -> it.concept())
                 .column("payee", it -> it.payee())
-                .column("contractNumber", it -> it.contractNumber())
-                .column("invoiceNumber", it -> it.invoiceNumber())
-                .column("budgetLine", it -> it.budgetLine())
                 .column("received", it -> it.kind() == Movement.Kind.RECEIVED ? it.amount() : null)
                 .column("spent", it -> it.kind() == Movement.Kind.SPENT ? it.amount() : null)
-                .column("currency", it -> told.currency());
+                .column("currency", it -> told.currency())
+                .column("contractNumber", it -> it.contractNumber())
+                .column("invoiceNumber", it -> it.invoiceNumber())
+                .column("budgetLine", it -> it.budgetLine());
         return "actor/contribution";
     }
 
