@@ -2,6 +2,7 @@ package org.hito.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.hito.audit.record.AuditedColumns;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -27,20 +28,13 @@ class ComparedColumnsTest {
     /** Compared, too; the demonstration has none of them, or not all, that could be changed for a trial. */
     private static final String WITHOUT_TRIAL =
             """
-            assessment_gap | scheme item todo
             assessment_questionnaire | scheme title title_en content withdrawn
             business_answer | need project encounter
-            business_listing | organisation agreement withdrawn person at
             business_market_step | organisation person
-            business_referral | need outcome person
             encounter_deal | channel
             contribution_movement | contribution kind told_by
-            inbox_comment | subject_kind subject subject_title text author
             inbox_group | key name members deleted
-            inbox_todo | title details assignee due done created_by
             inbox_waiver | element step grounds at
-            operation_goal | code title source reference retired
-            operation_goal_link | goal subject active
             engine_migration | process source version at
             council_agreed_task | minutes body point ordinal text person name asked due agreed_at status told settled_by settled_at
             council_ballot | withdrawn_at chosen
@@ -155,7 +149,7 @@ class ComparedColumnsTest {
 
     @Test
     void each_column_of_a_record_is_compared_or_left_out_for_a_reason() throws SQLException {
-        Set<String> known = new TreeSet<>();
+        Set<String> known = new TreeSet<>(AuditedColumns.all());
         lines(SpoiledRecordsIT.COMPARED)
                 .forEach(it -> add(known, it[0].replace("values of ", ""), List.of(it[2].split(" "))));
         lines(SpoiledRecordsIT.FILLED)

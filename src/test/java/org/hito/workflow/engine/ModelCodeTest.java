@@ -3,6 +3,9 @@ package org.hito.workflow.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hito.workflow.engine.ModelFile.camunda;
 
+import org.hito.command.CommandRoute;
+import org.hito.workflow.task.FormCommand;
+import org.hito.testing.Declared;
 import java.beans.Introspector;
 import java.io.File;
 import java.io.IOException;
@@ -38,76 +41,6 @@ class ModelCodeTest {
     private static final Path COMPILED = Path.of("target/classes");
     private static final List<? extends Class<?>> CLASSES = classes();
     private static final Pattern BEAN = Pattern.compile("\\$\\{(\\w+)\\.(of|test)\\(execution\\)}");
-
-    /** Forms that open a process, or are filled in on a page, instead of standing at a task. */
-    private static final Set<String> START_FORMS = Set.of(
-            "actor/register-actor",
-            "actor/record-contact",
-            "actor/request-enrolment",
-            "actor/record-contribution",
-            "actor/record-receipt",
-            "actor/spend-contribution",
-            "actor/register-service",
-            "actor/deliver-service",
-            "actor/record-payment",
-            "business/record-need",
-            "actor/correct-charge",
-            "actor/write-off-charge",
-            "business/agree-contact",
-            "business/change-encounter",
-            "business/correct-contact",
-            "business/correct-deal",
-            "business/invite-firms",
-            "business/note-guest",
-            "business/convene-encounter",
-            "business/name-anchor",
-            "business/record-deal",
-            "business/refer-need",
-            "business/update-referral",
-            "business/add-listing",
-            "business/edit-listing",
-            "business/publish-own-listing",
-            "business/record-direct-deal",
-            "business/correct-direct-deal",
-            "business/record-market-step",
-            "results/design-evaluation",
-            "business/answer-need",
-            "business/call-off-encounter",
-            "business/found-network",
-            "business/join-network",
-            "business/leave-network",
-            "business/record-network-event",
-            "finding/write-finding",
-            "creation/register-initiative",
-            "creation/bring-in-initiative",
-            "creation/record-minutes",
-            "creation/correct-arrival",
-            "council/ask-to-choose",
-            "council/convene-session",
-            "council/show-of-hands",
-            "council/word-point",
-            "operation/record-representation",
-            "operation/sign-agreement",
-            "operation/write-agreement",
-            "operation/record-communication",
-            "publication/prepare-publication",
-            "results/define-indicator",
-            "results/add-targets",
-            "results/change-baseline",
-            "results/freeze-baseline",
-            "results/record-measurement",
-            "creation/name-director",
-            "project/propose-project",
-            "operation/add-action",
-            "operation/define-goal",
-            "operation/link-goals",
-            "operation/add-todo",
-            "operation/define-task-group",
-            "operation/edit-todo",
-            "results/record-initiative-measurement",
-            "project/record-initiative-expense",
-            "project/record-spending",
-            "project/form-working-group");
 
     @Test
     void hasTheDelegateOfEveryServiceTaskAndNoOther() throws IOException {
@@ -152,7 +85,12 @@ class ModelCodeTest {
                         .map(task -> model.module() + "/" + camunda(task, "formRef")))
                 .filter(form -> !form.contains("$"))
                 .collect(Collectors.toCollection(TreeSet::new));
-        used.addAll(START_FORMS);
+        // This command draws its form by itself.
+        used.add("council/show-of-hands");
+        Map<String, String> byId = forms().map(ModelCodeTest::name).collect(Collectors.toMap(it -> it.split("/")[1], it -> it));
+        Declared.implementationsOf(FormCommand.class)
+                .flatMap(it -> Stream.ofNullable(it.getAnnotation(CommandRoute.class)))
+                .forEach(it -> used.add(byId.getOrDefault(it.name(), it.name())));
 
         assertThat(new TreeSet<>(forms().map(ModelCodeTest::name).toList())).isEqualTo(used);
     }
