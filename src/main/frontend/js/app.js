@@ -8,6 +8,7 @@ import "./busy.js";
 import "./double-click.js";
 import "./confirm.js";
 import "./copy.js";
+import "./file-size.js";
 import "./frame.js";
 import "./grid.js";
 import "./names.js";

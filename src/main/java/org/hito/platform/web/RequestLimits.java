@@ -1,5 +1,6 @@
 package org.hito.platform.web;
 
+import org.apache.tomcat.util.http.fileupload.impl.SizeException;
 import org.apache.tomcat.util.http.InvalidParameterException;
 import org.apache.tomcat.util.http.fileupload.impl.FileCountLimitExceededException;
 import org.apache.tomcat.util.http.fileupload.impl.FileSizeLimitExceededException;
@@ -18,11 +19,13 @@ class RequestLimits {
     private final DataSize maxRequest;
     private final DataSize maxFormText;
     private final int maxParameters;
+    private final UploadLimits uploads;
 
     RequestLimits(
             @Value("${spring.servlet.multipart.max-request-size}") DataSize maxRequest,
             @Value("${server.tomcat.max-http-form-post-size:2MB}") DataSize maxFormText,
-            @Value("${server.tomcat.max-parameter-count}") int maxParameters) {
+            @Value("${server.tomcat.max-parameter-count}") int maxParameters, UploadLimits uploads) {
+        this.uploads = uploads;
         this.maxRequest = maxRequest;
         this.maxFormText = maxFormText;
         this.maxParameters = maxParameters;
@@ -39,6 +42,9 @@ class RequestLimits {
     }
 
     private Problem byCause(Problem problem, Throwable cause) {
+        if (cause instanceof SizeException size && uploads.isLargeLimit(size.getPermittedSize())) {
+            return problem.saying("problem.large-upload-too-large", uploads.largeMegabytes());
+        }
         if (cause instanceof FileSizeLimitExceededException file) {
             return problem.saying("problem.file-too-large", TooLarge.megabytes(file.getPermittedSize()));
         }
