@@ -144,6 +144,22 @@ class FirmTradeTest {
     }
 
     @Test
+    void mergedFirmsShowOneListingAndItsWithdrawalRevealsNoOther() {
+        Map<String, Object> listing = Map.of("offers", "Algodón", "agreement", "IN_WRITING", "agreedOn", DAY);
+        UUID duplicate = firm(stage, "Telares").id();
+        send(201, director, path + "/directory", listing, "firm", seller.id());
+        send(201, director, path + "/directory", listing, "firm", duplicate);
+
+        Answer.of(mvc, 200, post("/api/actors/" + seller.id() + "/merge").with(as.person(director)),
+                "{\"other\":\"%s\",\"grounds\":\"Es la misma empresa\"}".formatted(duplicate));
+
+        assertThat(values(director, path + "/directory", "firm")).containsExactly(seller.name());
+        send(200, seller.account(), "/firm" + path + "/listing/withdraw", Map.of());
+        assertNotListed();
+        assertMatchesAuditLog();
+    }
+
+    @Test
     void eachDealCountsOnceWithOrWithoutAnEvent() {
         String today = calendar.today().toString();
         String event = "/encounters/" + id(send(201, director, path + "/encounters",
