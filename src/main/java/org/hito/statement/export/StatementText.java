@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.Moments;
@@ -23,6 +24,9 @@ class StatementText {
 
     /** Dates and short references stay on one line. */
     private static final int UNBROKEN_LENGTH = 12;
+
+    /** Only a word that could push its table off the page may be broken. */
+    private static final Pattern LONG_WORD = Pattern.compile("\\S{20}");
 
     private final MessageSource messages;
     private final Moments moments;
@@ -68,6 +72,16 @@ class StatementText {
         return new Cell(value, value instanceof BigDecimal amount ? amounts.of(amount) : Objects.toString(value, ""), List.of());
     }
 
+    private static String style(List<Cell> cells) {
+        if (cells.stream().anyMatch(it -> it.value() instanceof Number)) {
+            return "num";
+        }
+        if (cells.stream().allMatch(it -> it.text().length() <= UNBROKEN_LENGTH)) {
+            return "text-nowrap";
+        }
+        return cells.stream().anyMatch(it -> LONG_WORD.matcher(it.text()).find()) ? "text-break" : "";
+    }
+
     final class TableBuilder<T> {
 
         private final String name;
@@ -81,9 +95,7 @@ class StatementText {
 
         TableBuilder<T> column(String heading, Function<T, ? extends @Nullable Object> value) {
             List<Cell> cells = rows.stream().map(it -> cell(value.apply(it))).toList();
-            boolean numeric = cells.stream().anyMatch(it -> it.value() instanceof Number);
-            boolean compact = cells.stream().allMatch(it -> it.text().length() <= UNBROKEN_LENGTH);
-            columns.add(new Column(get("statement.column." + heading), numeric ? "num" : compact ? "text-nowrap" : "", cells));
+            columns.add(new Column(get("statement.column." + heading), style(cells), cells));
             return this;
         }
 
