@@ -1,5 +1,9 @@
 package org.hito.spreadsheet.file;
 
+import org.hito.platform.TooLarge;
+import java.nio.CharBuffer;
+import java.io.Reader;
+import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.platform.BadInput;
@@ -12,15 +16,18 @@ final class CsvParser {
 
     private static final Pattern QUOTED_CELL = Pattern.compile("(?<![^;,|\\t])\"[^\"]*+\"(?![^;,|\\t])");
 
-    private final String text;
-    private final GridBuilder grid;
+    /** A streamed file is parsed in a window that always has this many characters ahead of a row. */
+    private static final int LONGEST_ROW = 250_000;
+
+    private String text;
+    private final CellSink grid;
     private final char usualSeparator;
     private char separator;
     private int position;
     private int row;
     private int previousSeparators;
 
-    private CsvParser(String text, GridBuilder grid) {
+    private CsvParser(String text, CellSink grid) {
         this.text = text;
         this.grid = grid;
         Matcher declaration = DECLARATION.matcher(text);
@@ -29,15 +36,49 @@ final class CsvParser {
         position = declared ? declaration.end() : 0;
     }
 
-    static void parse(String text, GridBuilder grid) {
+    static void parse(String text, CellSink grid) {
         CsvParser parser = new CsvParser(text, grid);
         while (parser.position < text.length()) {
             parser.readRow(parser.usualSeparator);
         }
     }
 
+    /** @param length of the source, in characters */
+    static void stream(Reader source, long length, CellSink sink) throws IOException {
+        String next = read(source);
+        CsvParser parser = new CsvParser(next, sink);
+        long parsed = 0;
+        do {
+            next = read(source);
+            parsed += parser.position;
+            parser.text = parser.text.substring(parser.position) + next;
+            parser.position = 0;
+            sink.progress((double) parsed / length);
+            parser.readRows(next.isEmpty() ? 0 : LONGEST_ROW);
+        } while (!next.isEmpty());
+    }
+
+    private void readRows(int reserve) {
+        while (position < text.length() - reserve) {
+            int start = position;
+            readRow(usualSeparator);
+            if (position - start > LONGEST_ROW) {
+                throw new TooLarge("problem.sheet-row-length", row, LONGEST_ROW);
+            }
+        }
+    }
+
+    private static String read(Reader source) throws IOException {
+        CharBuffer buffer = CharBuffer.allocate(LONGEST_ROW);
+        int read = 0;
+        while (buffer.hasRemaining() && read >= 0) {
+            read = source.read(buffer);
+        }
+        return buffer.flip().toString();
+    }
+
     /** Pasted text may mix copied lines, which have tabs, with typed lines, which have semicolons. */
-    static void parsePasted(String text, GridBuilder grid) {
+    static void parsePasted(String text, CellSink grid) {
         CsvParser parser = new CsvParser(text, grid);
         while (parser.position < text.length()) {
             parser.readRow(parser.pastedSeparator());

@@ -22,7 +22,7 @@ import org.hito.spreadsheet.table.LeftOut;
 import org.hito.spreadsheet.table.Sheet;
 
 /** Collects the cells of one sheet from any format. Rows and columns are counted from 0. */
-final class GridBuilder {
+final class GridBuilder implements CellSink {
 
     /** The width of a sheet in Excel and LibreOffice. */
     static final int COLUMNS = 16_384;
@@ -53,7 +53,8 @@ final class GridBuilder {
         }
     }
 
-    void text(int row, int column, String text) {
+    @Override
+    public void text(int row, int column, String text) {
         book.checkLength(text.length(), WorkbookBuilder.LONGEST_TEXT);
         String repaired = CellCleaner.repairAccents(text);
         if (!repaired.equals(text)) {
@@ -62,7 +63,8 @@ final class GridBuilder {
         put(row, column, Cell.of(CellCleaner.clean(repaired)));
     }
 
-    void number(int row, int column, String number, CellFormat format, boolean from1904) {
+    @Override
+    public void number(int row, int column, String number, CellFormat format, boolean from1904) {
         book.checkLength(number.length(), CellFormat.LONGEST_NUMBER);
         if (format.scaled() && !remarks.containsKey(LeftOut.Kind.SCALED)) {
             remark(LeftOut.Kind.SCALED, row);
@@ -71,12 +73,14 @@ final class GridBuilder {
     }
 
     /** A formula without a saved result becomes an error, so that it is not mistaken for an empty cell. */
-    void uncalculated(int row, int column) {
+    @Override
+    public void uncalculated(int row, int column) {
         remark(LeftOut.Kind.UNCALCULATED, row);
         put(row, column, Cell.of("#N/A"));
     }
 
-    void put(int row, int column, Cell cell) {
+    @Override
+    public void put(int row, int column, Cell cell) {
         if (cell.blank()) {
             return;
         }
@@ -90,7 +94,8 @@ final class GridBuilder {
         openCells.set(column, cell);
     }
 
-    void merge(CellRangeAddress range) {
+    @Override
+    public void merge(CellRangeAddress range) {
         merge(
                 range.getFirstRow(),
                 range.getFirstColumn(),
@@ -105,11 +110,13 @@ final class GridBuilder {
         }
     }
 
-    void hideRow(int row) {
+    @Override
+    public void hideRow(int row) {
         remark(LeftOut.Kind.HIDDEN_ROW, row);
     }
 
-    void hideColumns(int first, int last) {
+    @Override
+    public void hideColumns(int first, int last) {
         hiddenColumns.set(Math.min(first, COLUMNS), Math.min(last + 1, COLUMNS));
     }
 

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /** The texts that the cells of an Excel workbook refer to by index. They share one buffer to save memory. */
-final class SharedStrings {
+final class SharedStrings implements StringTable {
 
     private final WorkbookBuilder book;
     private final StringBuilder texts = new StringBuilder();
@@ -15,7 +15,8 @@ final class SharedStrings {
         this.book = book;
     }
 
-    void add(String text) {
+    @Override
+    public void add(String text) {
         book.countCells(1);
         book.checkCharacters((long) texts.length() + text.length());
         if (++size == offsets.length) {
@@ -24,7 +25,8 @@ final class SharedStrings {
         offsets[size] = texts.append(text).length();
     }
 
-    String get(int index) {
+    @Override
+    public String get(int index) {
         return texts.substring(offsets[Objects.checkIndex(index, size)], offsets[index + 1]);
     }
 }

@@ -1,5 +1,6 @@
 package org.hito.spreadsheet.file;
 
+import java.util.Optional;
 import java.io.IOException;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -91,15 +92,23 @@ public class SheetReader {
             if (zip.getEntry(main) == null) {
                 throw book.rejected(zip.getEntry("encrypted-package") == null ? UNSUPPORTED : LOCKED);
             }
-            OfficePackage.wrong(name, new ByteArrayResource(content), main, MAX_UNPACKED)
-                    .ifPresent(reason -> {
-                        throw book.rejected(REASONS.getOrDefault(reason, BROKEN));
-                    });
+            requireSafe(OfficePackage.wrong(name, new ByteArrayResource(content), main, MAX_UNPACKED), book);
             if (excel) {
                 XlsxParser.parse(zip, book);
             } else {
                 OdsParser.parse(zip, book);
             }
         }
+    }
+
+    /** @param reason from {@link OfficePackage#wrong} */
+    static void requireSafe(Optional<String> reason, WorkbookBuilder book) {
+        if (reason.isPresent()) {
+            throw book.rejected(REASONS.getOrDefault(reason.get(), BROKEN));
+        }
+    }
+
+    static boolean startsLikeSeparatedValues(String head) {
+        return !head.isEmpty() && !BINARY.matcher(head).find() && !NOT_A_TABLE.matcher(head).lookingAt() && !MARKUP.matcher(head).lookingAt();
     }
 }

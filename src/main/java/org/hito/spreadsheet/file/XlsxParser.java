@@ -1,5 +1,6 @@
 package org.hito.spreadsheet.file;
 
+import java.util.function.BiFunction;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,26 +28,33 @@ final class XlsxParser {
 
     private final ZipFile zip;
     private final WorkbookBuilder book;
-    private final SharedStrings strings;
+    private final StringTable strings;
+    private final BiFunction<String, Boolean, CellSink> sheets;
     private final Map<Integer, CellFormat> formats = new HashMap<>();
     private final List<CellFormat> styles = new ArrayList<>();
     private final Map<String, String> pathsById = new HashMap<>();
     private final Map<String, String> pathsByType = new HashMap<>();
-    private final Map<String, GridBuilder> sheetsByPath = new LinkedHashMap<>();
+    private final Map<String, CellSink> sheetsByPath = new LinkedHashMap<>();
     private boolean from1904;
     private int row;
     private int column;
     private boolean rowHidden;
     private boolean formula;
 
-    private XlsxParser(ZipFile zip, WorkbookBuilder book) {
+    private XlsxParser(ZipFile zip, WorkbookBuilder book, StringTable strings, BiFunction<String, Boolean, CellSink> sheets) {
         this.zip = zip;
         this.book = book;
-        this.strings = new SharedStrings(book);
+        this.strings = strings;
+        this.sheets = sheets;
     }
 
     static void parse(ZipFile zip, WorkbookBuilder book) throws IOException, XMLStreamException {
-        new XlsxParser(zip, book).readParts();
+        parse(zip, book, new SharedStrings(book), book::sheet);
+    }
+
+    /** @param sheets creates the sink of a sheet from its name and whether it is hidden */
+    static void parse(ZipFile zip, WorkbookBuilder book, StringTable strings, BiFunction<String, Boolean, CellSink> sheets) throws IOException, XMLStreamException {
+        new XlsxParser(zip, book, strings, sheets).readParts();
     }
 
     private void readParts() throws IOException, XMLStreamException {
@@ -86,7 +94,7 @@ final class XlsxParser {
         } else if (xml.name().equals("sheet") && !xml.attribute("id").isEmpty()) {
             boolean hidden = Set.of("hidden", "veryHidden").contains(xml.attribute("state"));
             sheetsByPath.put(
-                    pathsById.getOrDefault(xml.attribute("id"), ""), book.sheet(xml.attribute("name"), hidden));
+                    pathsById.getOrDefault(xml.attribute("id"), ""), sheets.apply(xml.attribute("name"), hidden));
         }
     }
 
@@ -105,7 +113,7 @@ final class XlsxParser {
         }
     }
 
-    private void sheet(XmlPart xml, GridBuilder grid) throws XMLStreamException {
+    private void sheet(XmlPart xml, CellSink grid) throws XMLStreamException {
         switch (xml.name()) {
             case "col" -> {
                 if (xml.flag("hidden")) {
@@ -116,6 +124,7 @@ final class XlsxParser {
                 row = xml.number("r", row + 2) - 1;
                 column = -1;
                 rowHidden = xml.flag("hidden");
+                grid.progress(xml.fractionRead());
             }
             case "c" -> cell(xml, grid);
             case "mergeCell" -> grid.merge(CellRangeAddress.valueOf(xml.attribute("ref")));
@@ -123,8 +132,11 @@ final class XlsxParser {
         }
     }
 
-    private void cell(XmlPart xml, GridBuilder grid) throws XMLStreamException {
+    private void cell(XmlPart xml, CellSink grid) throws XMLStreamException {
         column = column(xml.attribute("r"));
+        if (!grid.needs(column)) {
+            return;
+        }
         String type = xml.attribute("t");
         int style = xml.number("s", 0);
         CellFormat format = style < styles.size() ? styles.get(style) : CellFormat.GENERAL;

@@ -28,9 +28,11 @@ final class XmlPart {
 
     private final XMLStreamReader xml;
     private final WorkbookBuilder book;
+    private final long size;
     private int depth;
 
-    private XmlPart(XMLStreamReader xml, WorkbookBuilder book) {
+    private XmlPart(XMLStreamReader xml, WorkbookBuilder book, long size) {
+        this.size = size;
         this.xml = xml;
         this.book = book;
     }
@@ -42,8 +44,12 @@ final class XmlPart {
             throw book.rejected(SheetReader.BROKEN);
         }
         try (InputStream in = zip.getInputStream(entry)) {
-            new XmlPart(FACTORY.createXMLStreamReader(in), book).descendants(visitor);
+            new XmlPart(FACTORY.createXMLStreamReader(in), book, entry.getSize()).descendants(visitor);
         }
+    }
+
+    double fractionRead() {
+        return (double) xml.getLocation().getCharacterOffset() / size;
     }
 
     String name() {

@@ -73,6 +73,11 @@ public class ImportProgress {
             total = steps;
         }
 
+        public void reach(int percent) {
+            expect(100);
+            done.set(percent);
+        }
+
         public void advance(int steps) {
             done.addAndGet(steps);
         }

@@ -1,0 +1,121 @@
+package org.hito.spreadsheet.file;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import javax.xml.stream.XMLStreamException;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.poi.poifs.filesystem.FileMagic;
+import org.hito.platform.ProblemException;
+import org.hito.platform.TooLarge;
+import org.hito.platform.file.OfficePackage;
+import org.hito.platform.file.TextLetters;
+import org.hito.spreadsheet.table.Grid;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.io.Resource;
+import org.springframework.stereotype.Component;
+
+/** Reads CSV and XLSX row by row, with the parsers of {@link SheetReader}. Other formats are read in memory, within its limits. */
+@Component
+public class SheetStreamer {
+
+    private static final int HEAD = 4096;
+    private static final int MAX_IN_MEMORY = 20 << 20;
+    private static final long MAX_UNPACKED = 2_000L << 20;
+
+    /** The byte order marks of UTF-16, and of UTF-8 when it is read as Latin-1. */
+    private static final Pattern MARK = Pattern.compile("^(\\ufeff|\\xef\\xbb\\xbf)");
+
+    private final SheetReader reader;
+
+    public SheetStreamer(SheetReader reader) {
+        this.reader = reader;
+    }
+
+    public void read(String name, Resource file, RowHandler handler) {
+        WorkbookBuilder book = new WorkbookBuilder(name);
+        RowCollector rows = new RowCollector(handler, book);
+        try {
+            byte[] head = firstBytes(file, HEAD);
+            boolean streamed = switch (FileMagic.valueOf(head)) {
+                case OOXML -> streamWorkbook(name, file, book, rows);
+                case UNKNOWN -> streamText(file, head, rows);
+                default -> false;
+            };
+            if (streamed) {
+                rows.flush();
+            } else {
+                readInMemory(name, file, handler);
+            }
+        } catch (ProblemException explained) {
+            throw explained;
+        } catch (IOException | XMLStreamException | RuntimeException damaged) {
+            // Logged because the cause can also be a full temporary folder.
+            LoggerFactory.getLogger(SheetStreamer.class).info("Cannot read a spreadsheet: {}", damaged.toString());
+            throw book.rejected(SheetReader.BROKEN);
+        }
+    }
+
+    private static boolean streamText(Resource file, byte[] head, RowCollector rows) throws IOException {
+        long size = file.contentLength();
+        Charset detected = TextLetters.decoder(head, size).charset();
+        boolean utf16 = !detected.equals(StandardCharsets.UTF_8);
+        Charset charset = utf16 ? detected : StandardCharsets.ISO_8859_1;
+        String marked = new String(head, charset);
+        String start = MARK.matcher(marked).replaceFirst("");
+        if (!SheetReader.startsLikeSeparatedValues(start)) {
+            return false;
+        }
+        try (Reader text = new InputStreamReader(file.getInputStream(), charset)) {
+            long skipped = text.skip((long) marked.length() - start.length());
+            CellSink sink = rows.sheet(false, utf16 ? UnaryOperator.identity() : CsvText::ofCell);
+            CsvParser.stream(text, (utf16 ? size / 2 : size) - skipped, sink);
+        }
+        return true;
+    }
+
+    private static boolean streamWorkbook(String name, Resource file, WorkbookBuilder book, RowCollector rows) throws IOException, XMLStreamException {
+        try (FileChannel copy = temporaryFile(); FileChannel strings = temporaryFile(); InputStream in = file.getInputStream()) {
+            in.transferTo(Channels.newOutputStream(copy));
+            try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(copy).get()) {
+                if (zip.getEntry(OfficePackage.WORKBOOK) == null) {
+                    return false;
+                }
+                SheetReader.requireSafe(OfficePackage.wrong(name, file, OfficePackage.WORKBOOK, MAX_UNPACKED), book);
+                XlsxParser.parse(zip, book, new SpooledStrings(strings, book), (sheet, hidden) -> rows.sheet(hidden, UnaryOperator.identity()));
+                return true;
+            }
+        }
+    }
+
+    private void readInMemory(String name, Resource file, RowHandler handler) throws IOException {
+        if (file.contentLength() > MAX_IN_MEMORY) {
+            throw new TooLarge("problem.sheet-not-streamed", name, TooLarge.megabytes(MAX_IN_MEMORY));
+        }
+        for (Grid grid : reader.open(name, firstBytes(file, MAX_IN_MEMORY)).grids()) {
+            if (!grid.hidden()) {
+                handler.startSheet();
+                grid.rows().forEach(handler::row);
+            }
+        }
+    }
+
+    private static byte[] firstBytes(Resource file, int count) throws IOException {
+        try (InputStream in = file.getInputStream()) {
+            return in.readNBytes(count);
+        }
+    }
+
+    private static FileChannel temporaryFile() throws IOException {
+        return FileChannel.open(Files.createTempFile("hito-upload", null), StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+    }
+}
