@@ -3,6 +3,7 @@ package org.hito.document;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.StandardOpenOption;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -98,8 +99,21 @@ class LargeFilesIT {
             // a spreadsheet is parsed in memory, so large ones take turns; this one has too many lines
             assertThat(inParallel(6, i -> upload("/api/actor-imports", csv).statusCode()))
                     .containsOnly(413);
+            extractsHaveTheirOwnLimit(stage);
             assertThat(server.isAlive()).isTrue();
         }
+    }
+
+    private void extractsHaveTheirOwnLimit(Stage stage) throws IOException, InterruptedException {
+        String route = "/api/initiatives/" + stage.initiative() + "/business-base";
+        String row = ",Empresa de la regional S.A.S.,ACTIVA," + scene.initiative(stage).economicActivity();
+        Path extract = Files.writeString(folder.resolve("extract.csv"), "nit,razon_social,estado_matricula,cod_ciiu_act_econ_pri\n");
+        Files.write(extract, IntStream.range(900_000_000, 900_500_000).mapToObj(it -> it + row).toList(), StandardOpenOption.APPEND);
+
+        assertThat(upload(route, extract).body()).contains("\"firms\":500000");
+        assertThat(upload("/api/actor-imports", extract).body()).containsAnyOf("20 MB", "25 MB");
+        Files.write(extract, new byte[10 << 20], StandardOpenOption.APPEND);
+        assertThat(upload(route, extract).body()).contains("30 MB");
     }
 
     private ChildJvm start() throws IOException {
@@ -107,7 +121,7 @@ class LargeFilesIT {
             port = free.getLocalPort();
         }
         List<String> arguments = new ArrayList<>(List.of(
-                "--spring.profiles.active=plain",
+                "--spring.profiles.active=plain", "--hito.max-large-upload=30MB",
                 "--server.address=127.0.0.1",
                 "--server.port=" + port,
                 "--hito.data-dir=" + folder.resolve("data")));

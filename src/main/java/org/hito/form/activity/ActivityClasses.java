@@ -67,6 +67,11 @@ public final class ActivityClasses {
                 .toList();
     }
 
+    /** The classes of a division or a group, or the one class with this code. */
+    public static List<ActivityClass> below(String prefix) {
+        return ALL.stream().map(Entry::activity).filter(it -> it.code().startsWith(prefix)).toList();
+    }
+
     public static Optional<ActivityClass> of(String code) {
         return ALL.stream()
                 .map(Entry::activity)

@@ -1,0 +1,75 @@
+package org.hito.demo;
+
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hito.demo.DatedActs.Act;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.organisation.enrolment.Participation;
+import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.RegisteredActor;
+import org.hito.platform.TaxId;
+import org.hito.results.base.DefineClusterCodes;
+import org.hito.results.base.LoadExtract;
+import org.hito.workflow.task.FormCommands;
+import org.springframework.context.annotation.Profile;
+import org.springframework.core.io.ByteArrayResource;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/** Two invented extracts of the mercantile register. In the second, one participant's registration is cancelled. */
+@Component
+@Profile("demo")
+class DemoBusinessBase implements DemoFeature {
+
+    private static final String INITIATIVE = "Energía Eléctrica";
+    private static final String BY = "professional";
+    private static final List<String> CODES = List.of("2711", "2712", "2731", "3511", "3514", "4321", "4711");
+    private static final int FIRST_NIT = 999_000_000;
+
+    private final DemoInitiatives initiatives;
+    private final InitiativeAccess access;
+    private final Participation participation;
+    private final Organisations organisations;
+    private final FormCommands commands;
+    private final LoadExtract load;
+
+    DemoBusinessBase(DemoInitiatives initiatives, InitiativeAccess access, Participation participation, Organisations organisations, FormCommands commands, LoadExtract load) {
+        this.initiatives = initiatives;
+        this.access = access;
+        this.participation = participation;
+        this.organisations = organisations;
+        this.commands = commands;
+        this.load = load;
+    }
+
+    @Override
+    public List<Act> acts(LocalDate today) {
+        return List.of(
+                new Act(BY, today.minusDays(200), this::defineCodes),
+                new Act(BY, today.minusDays(199), () -> load(today.minusDays(205), IntStream.range(0, 160), false)),
+                new Act(BY, today.minusDays(18), () -> load(today.minusDays(22), IntStream.range(7, 178), true)));
+    }
+
+    private void defineCodes() {
+        commands.submit(DefineClusterCodes.class, initiatives.named(INITIATIVE), JsonNodeFactory.instance.objectNode().put("codes", "271, 2731, 351, 4321").put("chambers", "Medellín"));
+    }
+
+    private void load(LocalDate day, IntStream otherFirms, boolean firstCancelled) {
+        UUID initiative = initiatives.named(INITIATIVE);
+        List<UUID> participants = participation.firms(initiative).stream().map(RegisteredActor::organisation).toList();
+        List<String> nits = organisations.known(participants).stream().flatMap(it -> Stream.ofNullable(it.taxId())).map(TaxId::digits).sorted(Comparator.reverseOrder()).toList();
+        StringBuilder csv = new StringBuilder("nit,estado_matricula,cod_ciiu_act_econ_pri,camara_comercio\n");
+        nits.forEach(it -> csv.append(row(it, firstCancelled && it.equals(nits.get(0)), CODES.get(0))));
+        otherFirms.forEach(it -> csv.append(row(String.valueOf(FIRST_NIT + it), false, CODES.get(it % CODES.size()))));
+        load.execute(access.visible(initiative), new ByteArrayResource(csv.toString().getBytes(StandardCharsets.UTF_8)), day, "Registro mercantil (datos inventados)");
+    }
+
+    private static String row(String nit, boolean cancelled, String code) {
+        return String.join(",", nit, cancelled ? "CANCELADA" : "ACTIVA", code, "MEDELLIN PARA ANTIOQUIA\n");
+    }
+}

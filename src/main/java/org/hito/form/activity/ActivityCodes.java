@@ -1,0 +1,26 @@
+package org.hito.form.activity;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads CIIU codes as people and registers write them. */
+public final class ActivityCodes {
+
+    private static final Pattern CLASS = Pattern.compile("(?s)(?:[A-Ua-u][ -]?)?([0-9]{3,4})(?:[0-9]{2})?(?:[^0-9].*)?");
+
+    private ActivityCodes() {}
+
+    /** The four digits of a class. It accepts a section letter, a subclass, a name after the code, and a lost leading zero. */
+    public static Optional<String> classOf(String written) {
+        Matcher code = CLASS.matcher(written);
+        return code.matches() ? Optional.of("0".repeat(4 - code.group(1).length()) + code.group(1)) : Optional.empty();
+    }
+
+    /** The distinct entries of a typed list, without their section letters. */
+    public static List<String> split(String list) {
+        return Stream.of(list.split("[\\s,;]+")).filter(it -> !it.isEmpty()).map(it -> it.replaceFirst("^[A-Ua-u](?=[0-9])", "")).distinct().toList();
+    }
+}

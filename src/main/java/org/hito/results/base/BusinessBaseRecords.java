@@ -1,0 +1,62 @@
+package org.hito.results.base;
+
+import java.util.List;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
+import org.springframework.stereotype.Component;
+
+/** Declares a cluster's codes and its extracts. Their entries hold totals only, so all readers of the initiative see them. */
+@Component
+class BusinessBaseRecords implements RecordDeclaration {
+
+    static final String DEFINED = "results.cluster-codes-defined";
+    static final String LOADED = "results.extract-loaded";
+    static final String COMPARED = "results.extract-compared";
+    static final String WITHDRAWN = "results.extract-withdrawn";
+    static final String DIGEST = "encode(sha256(convert_to(nits::text || cancelled::text, 'UTF8')), 'hex')";
+
+    /** An initiative has one row, which has the initiative's id. */
+    static final RecordType<ClusterScope> SCOPE = RecordType.simple("cluster-scope", "results_cluster_scope", ClusterScope::initiative)
+            .readableBy(ReadRule.READERS)
+            .listedOn(BusinessBases.PAGE)
+            .notSearchable("The codes are a setting of the initiative")
+            .liveTable("cluster-codes")
+            .events(DEFINED)
+            .identifiedBy("clusterScope", ClusterScope::initiative)
+            .audited("baseCodes", "codes", ClusterScope::codes)
+            .audited("baseChambers", "chambers", ClusterScope::chambers);
+
+    static final RecordType<RegisterExtract> EXTRACT = RecordType.simple("register-extract", "results_extract", RegisterExtract::initiative)
+            .readableBy(ReadRule.READERS)
+            .listedOn(BusinessBases.PAGE)
+            .address("/extracts/{id}")
+            .titledBy("source")
+            .searchable(Searchable.of("business-base", "results_extract it", "it.source", "/initiatives/{it.initiative}/business-base").dated("it.as_of"))
+            .liveTable("business-base")
+            .events(LOADED, COMPARED, WITHDRAWN)
+            .identifiedBy("registerExtract", RegisterExtract::id)
+            .audited("baseNumber", "number", RegisterExtract::number)
+            .audited("baseAsOf", "as_of", RegisterExtract::asOf)
+            .audited("baseSource", "source", RegisterExtract::source)
+            .audited("baseCodes", "codes", RegisterExtract::codes)
+            .audited("baseChambers", "chambers", RegisterExtract::chambers)
+            .audited("baseChambersCounted", "chambers_counted", RegisterExtract::chambersCounted)
+            .audited("baseRowsRead", "rows_read", RegisterExtract::rowsRead)
+            .audited("baseRowsWithoutNit", "rows_without_nit", RegisterExtract::rowsWithoutNit)
+            .audited("baseRowsWithoutCode", "rows_without_code", RegisterExtract::rowsWithoutCode)
+            .audited("baseRowsOtherStatus", "rows_other_status", RegisterExtract::rowsOtherStatus)
+            .audited("baseFirms", "firms", RegisterExtract::firms)
+            .audited("baseParticipating", "participating", RegisterExtract::participating)
+            .audited("baseComparedWith", "compared_with", RegisterExtract::comparedWith)
+            .audited("baseNewFirms", "new_firms", RegisterExtract::newFirms)
+            .audited("baseClosedFirms", "closed_firms", RegisterExtract::closedFirms)
+            .audited("baseWithdrawn", "withdrawn", RegisterExtract::withdrawn)
+            .audited("baseDigest", "CASE WHEN digest = " + DIGEST + " THEN digest ELSE '' END", RegisterExtract::digest);
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(SCOPE, EXTRACT);
+    }
+}

@@ -1,0 +1,118 @@
+package org.hito.results.base;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.TeamAccess;
+import org.hito.organisation.enrolment.Participation;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.Organisations;
+import org.hito.organisation.register.RegisteredActor;
+import org.hito.platform.NotFound;
+import org.hito.platform.Rows;
+import org.hito.platform.TaxId;
+import org.hito.results.base.BusinessBase.FirmOutsideBase;
+import org.hito.results.base.BusinessBase.OutsideReason;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Reads the business base of an initiative for the current user. */
+@Component
+public class BusinessBases implements SubjectLoader<RegisterExtract> {
+
+    public static final String PAGE = "/initiatives/{id}/business-base";
+
+    private static final String NOT_FOUND = "problem.extract-not-found";
+
+    private final JdbcClient jdbc;
+    private final ExtractTable table;
+    private final Participation participation;
+    private final Organisations organisations;
+    private final TeamAccess team;
+
+    BusinessBases(JdbcClient jdbc, ExtractTable table, Participation participation, Organisations organisations, TeamAccess team) {
+        this.jdbc = jdbc;
+        this.table = table;
+        this.participation = participation;
+        this.organisations = organisations;
+        this.team = team;
+    }
+
+    /** The base by the newest extract. The caller has checked that the user sees the initiative. */
+    public BusinessBase of(Initiative initiative) {
+        return by(initiative, extract -> true);
+    }
+
+    BusinessBase by(Initiative initiative, Predicate<RegisterExtract> chosen) {
+        ClusterScope scope = scope(initiative);
+        List<Organisation> participants = participants(initiative.id());
+        List<RegisterExtract> extracts = table.of(initiative.id());
+        RegisterExtract extract = extracts.stream().filter(chosen).findFirst().orElse(null);
+        if (extract == null) {
+            return new BusinessBase(null, null, null, null, null, null, participants.size(), scope, false, List.of(), extracts);
+        }
+        ExtractTable.Matches matches = table.match(extract, nits(participants));
+        int participating = matches.active().size();
+        return new BusinessBase(extract.firms(), participating, extract.shareOf(participating), extract.asOf(), extract.newFirms(), extract.closedFirms(), participants.size(), scope, !scope.selectsSameAs(extract.scope()),
+                team.readsConfidential(initiative.id()) ? outside(participants, matches) : List.of(), extracts);
+    }
+
+    ClusterScope scope(Initiative initiative) {
+        return jdbc.sql("SELECT * FROM results_cluster_scope WHERE initiative = ?").param(initiative.id()).query(Rows.of(ClusterScope.class)).optional()
+                .orElseGet(() -> new ClusterScope(initiative.id(), initiative.economicActivity(), ""));
+    }
+
+    List<Organisation> participants(UUID initiative) {
+        return organisations.known(participation.firms(initiative).stream().map(RegisteredActor::organisation).collect(Collectors.toSet()));
+    }
+
+    static Set<Long> nits(List<Organisation> firms) {
+        return firms.stream().flatMap(it -> Stream.ofNullable(it.taxId())).map(FirmCounter::number).collect(Collectors.toSet());
+    }
+
+    private static List<FirmOutsideBase> outside(List<Organisation> participants, ExtractTable.Matches matches) {
+        Set<Long> active = Set.copyOf(matches.active());
+        List<FirmOutsideBase> outside = new ArrayList<>();
+        for (Organisation firm : participants) {
+            TaxId nit = firm.taxId();
+            if (nit == null) {
+                outside.add(new FirmOutsideBase(firm.id(), firm.name(), OutsideReason.NO_NIT));
+            } else if (!active.contains(FirmCounter.number(nit))) {
+                boolean cancelled = matches.cancelled().contains(FirmCounter.number(nit));
+                outside.add(new FirmOutsideBase(firm.id(), firm.name(), cancelled ? OutsideReason.CANCELLED : OutsideReason.NOT_LISTED));
+            }
+        }
+        outside.sort(Comparator.comparing(FirmOutsideBase::reason).thenComparing(FirmOutsideBase::name));
+        return outside;
+    }
+
+    @Override
+    public RegisterExtract find(Target target) {
+        RegisterExtract extract = table.find(target.id(NOT_FOUND)).orElseThrow(() -> new NotFound(NOT_FOUND));
+        team.mustSee(extract.initiative(), NOT_FOUND);
+        return extract;
+    }
+
+    @Override
+    public String page(RegisterExtract extract) {
+        return PAGE.replace("{id}", extract.initiative().toString());
+    }
+
+    @Override
+    public String title(RegisterExtract extract) {
+        return extract.source();
+    }
+
+    @Override
+    public UUID initiative(RegisterExtract extract) {
+        return extract.initiative();
+    }
+}

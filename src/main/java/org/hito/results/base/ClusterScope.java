@@ -1,0 +1,30 @@
+package org.hito.results.base;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.form.activity.ActivityClass;
+import org.hito.form.activity.ActivityClasses;
+import org.hito.form.activity.ActivityCodes;
+import org.hito.platform.PlainName;
+
+/**
+ * Which rows of the register belong to a cluster.
+ *
+ * @param codes divisions, groups or classes of CIIU Rev. 4 A.C., separated by commas
+ * @param chambers words of the chambers' names, separated by commas; empty for all
+ */
+public record ClusterScope(UUID initiative, String codes, String chambers) {
+
+    public List<ActivityClass> classes() {
+        return ActivityCodes.split(codes).stream().flatMap(it -> ActivityClasses.below(it).stream()).distinct().toList();
+    }
+
+    List<String> chamberWords() {
+        return Stream.of(chambers.split("[,;]")).map(PlainName::of).filter(it -> !it.isEmpty()).sorted().toList();
+    }
+
+    boolean selectsSameAs(ClusterScope other) {
+        return codes.equals(other.codes) && chamberWords().equals(other.chamberWords());
+    }
+}

@@ -1,0 +1,50 @@
+package org.hito.results.base.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import java.time.LocalDate;
+import org.hito.command.NotACommand;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.Ids;
+import org.hito.results.base.BusinessBase;
+import org.hito.results.base.BusinessBases;
+import org.hito.results.base.LoadExtract;
+import org.jspecify.annotations.Nullable;
+import org.springframework.format.annotation.DateTimeFormat;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.multipart.MultipartFile;
+
+/** Readers of an initiative read its business base. Its director and professionals load extracts. */
+@RestController
+class BusinessBaseApi {
+
+    private final BusinessBases bases;
+    private final LoadExtract load;
+    private final InitiativeAccess access;
+
+    BusinessBaseApi(BusinessBases bases, LoadExtract load, InitiativeAccess access) {
+        this.bases = bases;
+        this.load = load;
+        this.access = access;
+    }
+
+    @GetMapping("/api" + BusinessBases.PAGE)
+    @Operation(summary = "Read the business base by the newest extract of the mercantile register")
+    BusinessBase read(@PathVariable String id) {
+        return bases.of(access.visible(Ids.ofInitiative(id)));
+    }
+
+    @PostMapping(path = "/api" + BusinessBases.PAGE, consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
+    @NotACommand(NotACommand.Reason.UPLOAD)
+    @ResponseStatus(HttpStatus.CREATED)
+    @Operation(summary = "Count the business base in an extract of the mercantile register")
+    BusinessBase load(@PathVariable String id, @RequestParam MultipartFile file, @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate asOf, @RequestParam(defaultValue = "") String source) {
+        return load.execute(access.visible(Ids.ofInitiative(id)), file.getResource(), asOf, source);
+    }
+}

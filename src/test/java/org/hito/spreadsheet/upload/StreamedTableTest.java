@@ -1,0 +1,101 @@
+package org.hito.spreadsheet.upload;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.dhatim.fastexcel.VisibilityState;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
+import org.hito.platform.ProblemException;
+import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.file.SheetStreamer;
+import org.hito.spreadsheet.mapping.Vocabulary;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.core.io.ByteArrayResource;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** A streamed file gives the same rows however it was saved. */
+class StreamedTableTest {
+
+    private static final List<String> EXPECTED = List.of("1=MEDELLÍN", "2=Aburrá, Sur");
+
+    private final List<Integer> progress = new ArrayList<>();
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ' ', value = {"UTF-8 , true", "UTF-8 | false", "windows-1252 ; false", "UTF-16LE ; true", "UTF-16 , false"})
+    void encodingsSeparatorsAndTitlesDoNotMatter(Charset charset, String separator, boolean mark) {
+        String table = "\"NIT\"#Otra#Cámara\r\n1#x#MEDELLÍN\r\n\r\n2#\"a\nb\"#\"Aburrá, Sur\"".replace("#", separator);
+
+        assertThat(read(((mark ? "\ufeff" : "Registro mercantil\n") + table).getBytes(charset))).isEqualTo(EXPECTED);
+    }
+
+    @Test
+    void rowsSurviveTheEdgesOfTheWindow() {
+        Random random = new Random(7);
+        List<String> expected = new ArrayList<>();
+        StringBuilder csv = new StringBuilder("nit,otra,camara\r\n");
+        for (int row = 0; row < 10_000; row++) {
+            csv.append(row).append(",\"").append("x".repeat(random.nextInt(300))).append("\n\"\"\",Ñ\r\n");
+            expected.add(row + "=Ñ");
+        }
+
+        assertThat(read(csv.toString().getBytes(StandardCharsets.UTF_8))).isEqualTo(expected);
+        assertThat(progress).isSorted().anyMatch(it -> it > 30 && it < 70);
+    }
+
+    @Test
+    void workbooksAndHtmlGiveTheSameRows() throws IOException {
+        String html = "<table><tr><td>nit<td>camara<tr><td>1<td>MEDELLÍN<tr><td>2<td>Aburrá, Sur</table>";
+
+        assertThat(read(workbook(VisibilityState.HIDDEN))).isEqualTo(EXPECTED);
+        assertThat(progress).isNotEmpty().allMatch(it -> it > 0 && it <= 100);
+        assertThat(read(html.getBytes(StandardCharsets.UTF_8))).isEqualTo(EXPECTED);
+    }
+
+    @Test
+    void doubtfulFilesAreRejected() throws IOException {
+        rejects(workbook(VisibilityState.VISIBLE), "problem.sheet-several-tables");
+        rejects(new byte[0], "problem.file-empty");
+        rejects(("nit,camara\n1,\"a\n" + "2,b\n".repeat(200_000)).getBytes(StandardCharsets.UTF_8), "problem.sheet-quote");
+        rejects(("nit,camara\n1," + "b,".repeat(400_000)).getBytes(StandardCharsets.UTF_8), "problem.sheet-row-length");
+    }
+
+    private void rejects(byte[] file, String key) {
+        assertThatThrownBy(() -> read(file)).isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.messageKey()).isEqualTo(key));
+    }
+
+    private static byte[] workbook(VisibilityState second) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (Workbook book = new Workbook(bytes, "Test", "1.0")) {
+            book.newWorksheet("Notas").value(0, 0, "Corte de marzo");
+            for (VisibilityState visibility : List.of(VisibilityState.VISIBLE, second)) {
+                Worksheet sheet = book.newWorksheet("Datos");
+                sheet.setVisibilityState(visibility);
+                sheet.value(0, 1, "nit");
+                sheet.value(0, 3, "camara");
+                sheet.value(1, 1, 1);
+                sheet.value(1, 3, "MEDELLÍN");
+                sheet.value(2, 1, 2);
+                sheet.value(2, 2, "Otra");
+                sheet.inlineString(2, 3, "Aburrá, Sur");
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    private List<String> read(byte[] file) {
+        List<String> rows = new ArrayList<>();
+        Vocabulary<String> headings = new Vocabulary<String>().add("nit", List.of("nit")).add("chamber", List.of("camara"));
+        var table = new StreamedTable<>(headings, Set.of("nit", "chamber"), row -> rows.add(row.apply("nit") + "=" + row.apply("chamber")), progress::add);
+        new SheetStreamer(new SheetReader()).read("extract", new ByteArrayResource(file), table);
+        return rows;
+    }
+}
