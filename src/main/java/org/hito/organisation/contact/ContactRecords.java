@@ -1,5 +1,6 @@
 package org.hito.organisation.contact;
 
+import org.hito.audit.record.ReadRule;
 import java.util.List;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -18,7 +19,8 @@ class ContactRecords implements RecordDeclaration {
                         "actor.contact-erased",
                         "actor.contact-recorded",
                         "actor.earlier-contacts-erased")
-                .referencesOrganisation("organisation")
+                .events(ReadRule.TEAM, NewsSubscribers.EXPORTED)
+.referencesOrganisation("organisation")
                 .address("/contacts/{id}")
                 .titledByNameOf("organisation", "organisation"));
     }

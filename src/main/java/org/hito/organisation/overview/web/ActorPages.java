@@ -1,5 +1,6 @@
 package org.hito.organisation.overview.web;
 
+import org.hito.organisation.contact.NewsSubscribers;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
@@ -101,18 +102,20 @@ class ActorPages {
     private final ProjectsFunded projects;
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
+    private final NewsSubscribers subscribers;
 
     ActorPages(
             ActorRegister register,
             Contributions contributions,
             ProjectsFunded projects,
             InitiativeAccess access,
-            InitiativeFrames frames) {
+            InitiativeFrames frames, NewsSubscribers subscribers) {
         this.register = register;
         this.contributions = contributions;
         this.projects = projects;
         this.access = access;
         this.frames = frames;
+        this.subscribers = subscribers;
     }
 
     @GetMapping("/initiatives/{id}/actors")
@@ -129,6 +132,7 @@ class ActorPages {
         model.addAttribute("shown", frames.of(initiative));
         model.addAttribute(
                 "groups", groups.stream().filter(it -> !it.actors().isEmpty()).toList());
+        model.addAttribute("mayExportContacts", subscribers.permission(initiative).isGranted());
         model.addAttribute("required", KindGroup.REQUIRED);
         model.addAttribute("missing", verdict.missing());
         model.addAttribute("reasons", verdict.reasons());
