@@ -75,4 +75,7 @@ public interface Aspect {
     }
 
     record Recheck(BiPredicate<String, Difference> repeats) implements Aspect {}
+
+    /** The page of another record type that shows a simple record, and the column with that page's id. */
+    record HostPage(String path, String column) implements Aspect {}
 }

@@ -69,7 +69,7 @@ public final class RecordType<T> {
 
     /**
      * A simple record that belongs to no initiative. Its table has no such column, and its entries go to the system log. It needs a
-     * {@link #page}. With {@link ReadRule#READERS}, every user may read its live table.
+     * {@link #page} or {@link #shownWithin}. With {@link ReadRule#READERS}, every user may read its live table.
      */
     public static <T> RecordType<T> communityWide(String name, String table) {
         return new RecordType<>(name, table, List.of(new Table(table)), AuditedFields.of(it -> AuditStream.SYSTEM));
@@ -165,6 +165,11 @@ public final class RecordType<T> {
     /** The section of an initiative that lists the records, such as {@code /initiatives/{id}/needs}. */
     public RecordType<T> listedOn(String path) {
         return with(new InitiativeSection(path));
+    }
+
+    /** For a simple record that is shown on the page of another type. The column has the id in that page's path. */
+    public RecordType<T> shownWithin(String path, String column) {
+        return with(new Aspect.HostPage(path, column));
     }
 
     /** A history page of the record's own, which "what changed since" prefers to the history of the initiative. */
@@ -370,13 +375,14 @@ public final class RecordType<T> {
     String shownAt() {
         return ownPage()
                 .or(() -> first(InitiativeSection.class).map(InitiativeSection::path))
+.or(() -> first(Aspect.HostPage.class).map(Aspect.HostPage::path))
                 .orElseThrow(
                         () -> new IllegalStateException("Record type " + name + " needs page(...) or listedOn(...)"));
     }
 
     /** The column with the id in the path of {@link #shownAt}. */
     String pageColumn() {
-        return ownPage().isPresent() ? "id" : "initiative";
+        return ownPage().isPresent() ? "id" : first(Aspect.HostPage.class).map(Aspect.HostPage::column).orElse("initiative");
     }
 
     private Optional<String> ownPage() {

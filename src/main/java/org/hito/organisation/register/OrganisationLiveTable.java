@@ -5,12 +5,13 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.TaxId;
 
 /** The register of organisations as a live table. It has no contacts. */
-final class OrganisationLiveTable {
+public final class OrganisationLiveTable {
 
     private OrganisationLiveTable() {}
 
-    static LiveTable of(Organisations organisations) {
-        return LiveTable.of("organisations", "organisation it", "/actors/{it.id}")
+    /** Starts a table whose row {@code it} is an organisation, with the read rule and the initiative filter of the register. */
+    public static LiveTable rows(String name, String from, Organisations organisations) {
+        return LiveTable.of(name, from, "/actors/{it.id}")
                 .where("it.merged_into IS NULL")
                 .visibleIf(scope -> String.valueOf(organisations.mayRead()))
                 .filteredBy(
@@ -18,7 +19,11 @@ final class OrganisationLiveTable {
                         EXISTS (SELECT 1 FROM actor a JOIN initiative_view i ON i.id = a.initiative
                                 WHERE a.organisation = it.id AND i.id = :initiative AND %s)
                         """
-                                .formatted(InitiativeAccess.SEEN))
+                                .formatted(InitiativeAccess.SEEN));
+    }
+
+    static LiveTable of(Organisations organisations) {
+        return rows("organisations", "organisation it", organisations)
                 .text("name", "it.name")
                 .text("taxId", "it.tax_id", digits -> new TaxId(digits).toString())
                 .code("kind", "it.kind", "ActorKind")

@@ -20,8 +20,7 @@ class BusinessBaseRecords implements RecordDeclaration {
     /** An initiative has one row, which has the initiative's id. */
     static final RecordType<ClusterScope> SCOPE = RecordType.simple("cluster-scope", "results_cluster_scope", ClusterScope::initiative)
             .readableBy(ReadRule.READERS)
-            .listedOn(BusinessBases.PAGE)
-            .notSearchable("The codes are a setting of the initiative")
+            .shownWithin(BusinessBases.PAGE, "initiative")
             .liveTable("cluster-codes")
             .events(DEFINED)
             .identifiedBy("clusterScope", ClusterScope::initiative)

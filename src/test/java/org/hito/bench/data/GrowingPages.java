@@ -89,6 +89,9 @@ public final class GrowingPages {
                         ONE + "/history",
                         ONE + "/projects",
                         ONE + "/goals",
+                        ONE + "/business-base",
+                        ONE + "/letters",
+                        ONE + "/assessments/ecei",
                         ONE + "/results"));
         pages.put(
                 "auditor",

@@ -1,5 +1,6 @@
 package org.hito.organisation.overview.web;
 
+import org.hito.organisation.activity.OrganisationActivities;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -55,6 +56,7 @@ class OrganisationPages {
     private final Glances glances;
     private final MessageSource messages;
     private final Commands commands;
+    private final OrganisationActivities activities;
 
     OrganisationPages(
             Organisations organisations,
@@ -64,7 +66,7 @@ class OrganisationPages {
             EnrolmentViews enrolmentViews,
             Glances glances,
             MessageSource messages,
-            Commands commands) {
+            Commands commands, OrganisationActivities activities) {
         this.organisations = organisations;
         this.givenAndReceived = givenAndReceived;
         this.contacts = contacts;
@@ -73,6 +75,7 @@ class OrganisationPages {
         this.glances = glances;
         this.messages = messages;
         this.commands = commands;
+        this.activities = activities;
     }
 
     @GetMapping
@@ -120,6 +123,7 @@ class OrganisationPages {
         model.addAttribute("funder", !given.items().isEmpty());
         model.addAttribute("signs", glances.signs(organisation));
         model.addAttribute("who", who(organisation));
+        model.addAttribute("activity", activities.of(organisation));
         model.addAttribute(
                 "goesOn", Map.of(Topic.GAVE.name(), goesOn("gave", given), Topic.GOT.name(), goesOn("got", received)));
         // they are there to be merged, which nobody does on an earlier day

@@ -1,0 +1,47 @@
+package org.hito.demo;
+
+import org.hito.organisation.activity.SetActivityCodes;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.demo.DatedActs.Act;
+import org.hito.organisation.contact.RecordContact;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.workflow.task.FormCommands;
+import org.springframework.context.annotation.Profile;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Some firms get activity codes, and a contact who receives the newsletter. */
+@Component
+@Profile("demo")
+class DemoFirmDetails implements DemoFeature {
+
+    record Sample(String initiative, LocalDate day, List<Firm> firms) {}
+
+    record Firm(String name, ObjectNode codes, ObjectNode contact) {}
+
+    private final DemoTexts texts;
+    private final DemoInitiatives initiatives;
+    private final ActorRegister register;
+    private final FormCommands commands;
+
+    DemoFirmDetails(DemoTexts texts, DemoInitiatives initiatives, ActorRegister register, FormCommands commands) {
+        this.texts = texts;
+        this.initiatives = initiatives;
+        this.register = register;
+        this.commands = commands;
+    }
+
+    @Override
+    public List<Act> acts(LocalDate today) {
+        Sample sample = texts.read("firm-details.json", today, Sample.class);
+        return sample.firms().stream().map(it -> new Act("professional", sample.day(), () -> complete(sample, it))).toList();
+    }
+
+    private void complete(Sample sample, Firm firm) {
+        UUID id = register.meant(initiatives.named(sample.initiative()), firm.name()).orElseThrow();
+        commands.submit(SetActivityCodes.class, id, firm.codes());
+        commands.submit(RecordContact.class, id, firm.contact());
+    }
+}

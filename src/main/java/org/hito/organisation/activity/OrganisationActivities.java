@@ -1,0 +1,61 @@
+package org.hito.organisation.activity;
+
+import java.util.List;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.OrganisationLiveTable;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.Rows;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Declares and reads activity codes. Whoever reads the register reads them. */
+@Component
+public class OrganisationActivities implements RecordDeclaration {
+
+    static final String SET = "actor.activities-set";
+
+    static final RecordType<OrganisationActivity> TYPE = RecordType.<OrganisationActivity>communityWide("organisation-activity", "organisation_activity")
+            .shownWithin("/actors/{id}", "id")
+            .keepsOrganisation("id")
+            .events(SET)
+            .identifiedBy("activitiesOf", OrganisationActivity::organisation)
+            .audited("ciiuRevision", "revision", OrganisationActivity::revision)
+            .audited("mainActivityCode", "main_code", OrganisationActivity::mainCode)
+            .audited("otherActivityCodes", "other_codes", OrganisationActivity::otherCodes)
+            .logged("organisation", OrganisationActivity::organisation)
+            .logged("name", OrganisationActivity::name);
+
+    /** An organisation without codes of its own has those of one that was merged into it. */
+    private static final String WITH_CODES =
+            """
+            organisation it CROSS JOIN LATERAL (
+              SELECT a.* FROM organisation_activity a JOIN organisation o ON o.id = a.id
+              WHERE o.id = it.id OR o.merged_into = it.id ORDER BY o.id <> it.id, o.id LIMIT 1) codes
+            """;
+
+    private final JdbcClient jdbc;
+    private final Organisations organisations;
+
+    OrganisationActivities(JdbcClient jdbc, Organisations organisations) {
+        this.jdbc = jdbc;
+        this.organisations = organisations;
+    }
+
+    public OrganisationActivity of(Organisation organisation) {
+        return jdbc.sql("SELECT it.id AS organisation, it.name, codes.* FROM " + WITH_CODES + "WHERE it.id = ?")
+                .param(organisation.id()).query(Rows.of(OrganisationActivity.class)).optional()
+                .orElseGet(() -> new OrganisationActivity(organisation.id(), organisation.name(), CiiuRevision.FOURTH, "", ""));
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(TYPE.liveTable(OrganisationLiveTable.rows("activity-codes", WITH_CODES, organisations)
+                .text("name", "it.name")
+                .code("revision", "codes.revision", "CiiuRevision")
+                .text("mainCode", "nullif(codes.main_code, '')")
+                .text("otherCodes", "nullif(codes.other_codes, '')")));
+    }
+}

@@ -1,0 +1,92 @@
+package org.hito.organisation.activity;
+
+import java.util.Map;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
+import org.hito.audit.Trail;
+import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
+import org.hito.form.FieldError;
+import org.hito.form.activity.ActivityClasses;
+import org.hito.form.activity.ActivityCodes;
+import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/** Replaces an organisation's codes. It is a command of its own, so that clients that replace the other data do not erase them. */
+@CommandRoute(name = "set-activity-codes", summary = "Set the CIIU codes of an organisation", page = "/actors/{id}/activity-codes", notice = "activity-codes.saved")
+@CommandForm(title = "activity-codes.edit")
+public class SetActivityCodes implements FormCommand<Organisation, OrganisationActivity>, Edit<Organisation> {
+
+    record SetActivityCodesForm(CiiuRevision revision, @Nullable String mainCode, @Nullable String otherCodes) {}
+
+    private final OrganisationActivities activities;
+    private final Organisations organisations;
+    private final JdbcClient jdbc;
+    private final Trail trail;
+
+    SetActivityCodes(OrganisationActivities activities, Organisations organisations, JdbcClient jdbc, Trail trail) {
+        this.activities = activities;
+        this.organisations = organisations;
+        this.jdbc = jdbc;
+        this.trail = trail;
+    }
+
+    @Override
+    public Permission permission(Organisation organisation) {
+        return organisations.permission();
+    }
+
+    @Override
+    public Permission precondition(Organisation organisation) {
+        return Permission.granted().unless(organisations.mergedInto(organisation.id()).isPresent(), () -> StateMoved.slip("problem.merged-already", organisation.name()));
+    }
+
+    @Override
+    public ChangeLog changes(Organisation organisation) {
+        return ChangeLog.of(AuditStream.SYSTEM, OrganisationActivities.SET).about(organisation.id());
+    }
+
+    @Override
+    public FormPrefill prefill(Organisation organisation) {
+        OrganisationActivity stored = activities.of(organisation);
+        return FormPrefill.of(JsonNodeFactory.instance.objectNode().put("revision", stored.revision().name()).put("mainCode", stored.mainCode()).put("otherCodes", stored.otherCodes()));
+    }
+
+    @Override
+    public OrganisationActivity execute(Organisation organisation, FormInput input) {
+        SetActivityCodesForm form = input.validate(SetActivityCodesForm.class, answers -> Stream.of("mainCode", "otherCodes").flatMap(it -> error(answers, it)).toList());
+        OrganisationActivity set = new OrganisationActivity(organisation.id(), organisation.name(), form.revision(), normalised(form.mainCode()), normalised(form.otherCodes()));
+        jdbc.sql(
+                        """
+                        INSERT INTO organisation_activity (id, revision, main_code, other_codes) VALUES (?, ?, ?, ?)
+                        ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, main_code = excluded.main_code, other_codes = excluded.other_codes
+                        """)
+                .params(set.organisation(), set.revision().name(), set.mainCode(), set.otherCodes()).update();
+        trail.record(OrganisationActivities.TYPE.entry(OrganisationActivities.SET, set));
+        return set;
+    }
+
+    private static Stream<FieldError> error(Answers answers, String field) {
+        boolean listed = answers.text("revision").orElse("").equals(CiiuRevision.FOURTH.name());
+        return ActivityCodes.split(answers.text(field).orElse("")).stream()
+                .filter(it -> listed ? ActivityClasses.of(it).isEmpty() : !it.matches("[0-9]{4}"))
+                .limit(1)
+                .map(it -> new FieldError(field, "option", Map.of("kind", "activity-code", "actual", it)));
+    }
+
+    private static String normalised(@Nullable String codes) {
+        return codes == null ? "" : String.join(", ", ActivityCodes.split(codes));
+    }
+}

@@ -1,0 +1,187 @@
+package org.hito.results.base;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.KnownFirm;
+import org.hito.platform.TaxId;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.mock.web.MockMultipartFile;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Extracts, activity codes and newsletter contacts of an initiative with two participating firms. */
+@HitoTest
+class BusinessBaseTest {
+
+    private static final AtomicInteger NITS = new AtomicInteger(977_310_000);
+
+    @Autowired MockMvc mvc;
+    @Autowired As as;
+    @Autowired CreationScene scene;
+    @Autowired ActorRegister register;
+
+    private final int nit = NITS.incrementAndGet();
+    private final int closingNit = NITS.incrementAndGet();
+    private Stage stage;
+    private String base;
+    private String firm;
+    private String closingFirm;
+
+    @BeforeEach
+    void twoFirmsParticipate() {
+        stage = scene.registered();
+        base = "/initiatives/" + stage.initiative() + "/business-base";
+        firm = participant(nit);
+        closingFirm = participant(closingNit);
+    }
+
+    @Test
+    void extractsAreComparedByDateWhateverTheOrderOfLoading() {
+        assertThat(read(base).path("firms").isNull()).isTrue();
+        load(201, "2026-03-01", active(nit) + active(800_000_001) + active(800_000_002) + active(800_000_003));
+        load(201, "2025-03-01", active(nit) + active(nit) + active(closingNit));
+        assertThat(numbers()).containsExactly(4.0, 1.0, 0.25, 3.0, 1.0);
+
+        load(201, "2025-09-01", active(800_000_001) + active(800_000_002));
+        assertThat(numbers()).containsExactly(4.0, 1.0, 0.25, 2.0, 0.0);
+
+        send(200, post("/api" + extract(1) + "/withdraw"));
+        assertThat(numbers()).containsExactly(4.0, 1.0, 0.25, 3.0, 1.0);
+        send(200, post("/api" + extract(1) + "/withdraw"));
+        assertThat(read(base).path("newFirms").isNull()).isTrue();
+    }
+
+    @Test
+    void onlyTheTeamLearnsWhichParticipantIsCancelled() {
+        load(201, "2026-03-01", active(nit) + nit + ";CANCELADA;9999;CALI\n" + closingNit + ";CANCELADA;9999;CALI\n");
+        UUID adviser = scene.adviser(stage);
+
+        assertThat(page(base, stage.director())).contains("Matrícula cancelada", closingFirm).doesNotContain(firm);
+        assertThat(page("/actors/" + closingFirm, stage.director())).contains("figura cancelada");
+        assertThat(page("/actors/" + firm, stage.director())).doesNotContain("figura cancelada");
+        assertThat(page(base, adviser)).contains("Empresas activas").doesNotContain(closingFirm);
+        Answer.of(mvc, 403, post("/api" + extract(0) + "/withdraw").with(as.person(adviser)));
+        Answer.of(mvc, 404, get("/api" + base).with(as.person(scene.registered().director())));
+    }
+
+    @Test
+    void otherCodesStartANewSeries() {
+        String rows = active(nit) + "800000001;ACTIVA;111;CALI\n800000002;ACTIVA;0112;BOGOTA\n;ACTIVA;111;CALI\n";
+        load(201, "2026-03-01", rows);
+        assertThat(submit(422, base + "/codes", "'codes':'01, 0000'").toString()).contains("0000");
+        submit(200, base + "/codes", "'codes':'A01','chambers':'Cali'");
+        assertThat(read(base).path("outdated").asBoolean()).isTrue();
+
+        assertThat(load(400, "2026-03-01", active(nit))).contains("Cali");
+        assertThat(load(400, "2026-03-01", "ACTIVA;800000001;111;CALI")).contains("NIT");
+        assertThat(load(201, "2026-03-01", rows)).contains("\"firms\":1,\"participating\":0", "\"rowsWithoutNit\":1");
+        assertThat(read(base).path("newFirms").isNull()).isTrue();
+    }
+
+    @Test
+    void aMeasurementHasTheSourceAndDateOfItsExtract() {
+        load(201, "2026-03-01", active(nit) + active(800_000_001) + active(800_000_002));
+        String indicator = submit(201, "/initiatives/" + stage.initiative() + "/indicators",
+                """
+                'subject':'CLUSTER','name':'Cobertura','unit':'%%','direction':'UP','area':'SALES','level':'FINAL','source':'RUES',
+                'responsible':'%s','frequency':'YEARLY','known':'NO','targets':[{'value':50,'by':'2199-01-01'}]
+                """.formatted(read("/forms/define-indicator?about=" + stage.initiative()).at("/data/responsible").asString())).path("id").asString();
+
+        submit(201, extract(0) + "/measurements", "'metric':'PERCENT','indicator':'" + indicator + "'");
+
+        assertThat(read("/indicators/" + indicator + "/measurements").toString()).contains("33.33", "2026-03-01", "registro.csv");
+    }
+
+    @Test
+    void activityCodesAreCheckedByRevisionAndSurviveAMerge() {
+        String codes = "/actors/" + closingFirm + "/activity-codes";
+        submit(422, codes, "'revision':'FOURTH','mainCode':'4010'");
+        submit(200, codes, "'revision':'THIRD','mainCode':'4010'");
+        submit(200, codes, "'revision':'FOURTH','mainCode':'D3511','otherCodes':'4321;3514'");
+
+        Answer.of(mvc, 200, post("/api/actors/" + firm + "/merge").with(as.person(stage.director())), "{\"other\":\"" + closingFirm + "\",\"grounds\":\"Es la misma empresa con otro NIT\"}");
+
+        assertThat(page("/actors/" + firm, stage.director())).contains("3511 Generación");
+        assertThat(read("/tables/activity-codes.json?initiative=" + stage.initiative()).findValuesAsString("otherCodes")).containsExactly("4321, 3514");
+    }
+
+    @Test
+    void theNewsletterHasEachConsentingAddressOnce() {
+        String csv = "/api/initiatives/" + stage.initiative() + "/newsletter-contacts.csv";
+        contact(firm, "ana", "NEWS");
+        contact(closingFirm, "ANA", "NEWS");
+        contact(firm, "luis", "SERVICES");
+        contact(firm, "eva", "NEWS");
+        send(200, post("/api/contacts/" + contact(closingFirm, "eva", "NEWS") + "/withdraw"));
+
+        assertThat(send(200, get(csv)).lines().skip(1)).singleElement().asString().startsWith("\"ana@" + nit + ".example\",\"'=Nombre\"");
+        assertThat(scene.trail(stage)).anyMatch(it -> it.contains("actor.subscribers-exported"));
+        Answer.of(mvc, 403, get(csv).with(as.person(scene.adviser(stage))));
+    }
+
+    private String contact(String organisation, String user, String purpose) {
+        String fields = "'name':'=Nombre','mail':'%s@%d.example','purpose':'%s','obtained':'IN_WRITING','consentedOn':'2026-01-05','consented':true";
+        return submit(201, "/actors/" + organisation + "/contacts", fields.formatted(user, nit, purpose)).path("id").asString();
+    }
+
+    private String participant(int taxId) {
+        String name = "Taller " + UUID.randomUUID();
+        JsonNode created = submit(201, "/actors", "'name':'%s','taxId':'%s',%s".formatted(name, new TaxId(String.valueOf(taxId)), KnownFirm.JSON));
+        return scene.inTransaction(() -> {
+            register.tell(stage.initiative(), List.of(KnownFirm.named(name)));
+            return created.path("id").asString();
+        });
+    }
+
+    private String active(int taxId) {
+        return taxId + ";ACTIVA;" + scene.initiative(stage).economicActivity() + ";MEDELLIN\n";
+    }
+
+    private List<Double> numbers() {
+        JsonNode read = read(base);
+        return Stream.of("firms", "participating", "share", "newFirms", "closedFirms").map(it -> read.path(it).asDouble()).toList();
+    }
+
+    private String extract(int index) {
+        return "/extracts/" + read(base).path("extracts").path(index).path("id").asString();
+    }
+
+    private String load(int status, String day, String rows) {
+        byte[] csv = ("NIT;Estado;CIIU;Cámara\n" + rows).getBytes(StandardCharsets.UTF_8);
+        return Answer.of(mvc, status, multipart("/api" + base).file(new MockMultipartFile("file", "registro.csv", "text/csv", csv)).param("asOf", day).with(as.person(stage.director())));
+    }
+
+    private JsonNode submit(int status, String path, String fields) {
+        String body = ("{'data':{" + fields + "}}").replace('\'', '"');
+        return JsonMapper.shared().readTree(Answer.of(mvc, status, post("/api" + path).with(as.person(stage.director())), body));
+    }
+
+    private JsonNode read(String path) {
+        return JsonMapper.shared().readTree(send(200, get("/api" + path)));
+    }
+
+    private String send(int status, MockHttpServletRequestBuilder request) {
+        return Answer.of(mvc, status, request.with(as.person(stage.director())));
+    }
+
+    private String page(String path, UUID person) {
+        return Answer.of(mvc, 200, get(path).with(as.visitor(person)));
+    }
+}
