@@ -1,5 +1,8 @@
 package org.hito.demo;
 
+import java.util.Optional;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.ChangeOrganisation;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.Comparator;
@@ -28,7 +31,7 @@ class DemoBusinessBase implements DemoFeature {
 
     private static final String INITIATIVE = "Energía Eléctrica";
     private static final String BY = "professional";
-    private static final List<String> CODES = List.of("2711", "2712", "2731", "3511", "3514", "4321", "4711");
+    private static final List<String> CODES = List.of("2711", "2712", "2731", "3511", "4711");
     private static final int FIRST_NIT = 999_000_000;
 
     private final DemoInitiatives initiatives;
@@ -37,36 +40,51 @@ class DemoBusinessBase implements DemoFeature {
     private final Organisations organisations;
     private final FormCommands commands;
     private final LoadExtract load;
+    private final ChangeOrganisation change;
 
-    DemoBusinessBase(DemoInitiatives initiatives, InitiativeAccess access, Participation participation, Organisations organisations, FormCommands commands, LoadExtract load) {
+    DemoBusinessBase(DemoInitiatives initiatives, InitiativeAccess access, Participation participation, Organisations organisations, FormCommands commands, LoadExtract load, ChangeOrganisation change) {
         this.initiatives = initiatives;
         this.access = access;
         this.participation = participation;
         this.organisations = organisations;
         this.commands = commands;
         this.load = load;
+        this.change = change;
     }
 
     @Override
     public List<Act> acts(LocalDate today) {
         return List.of(
-                new Act(BY, today.minusDays(200), this::defineCodes),
-                new Act(BY, today.minusDays(199), () -> load(today.minusDays(205), IntStream.range(0, 160), false)),
-                new Act(BY, today.minusDays(18), () -> load(today.minusDays(22), IntStream.range(7, 178), true)));
+                new Act(BY, today.minusDays(201), this::addTaxIds),
+new Act(BY, today.minusDays(200), this::defineCodes),
+                new Act(BY, today.minusDays(199), () -> load(today.minusDays(205), IntStream.range(0, 160), "")),
+                new Act(BY, today.minusDays(18), () -> load(today.minusDays(22), IntStream.range(7, 178), "Iluminación Andina")));
+    }
+
+    private List<Organisation> participants() {
+        return participation.firms(initiatives.named(INITIATIVE)).stream().map(it -> organisations.known(it.organisation())).toList();
+    }
+
+    private void addTaxIds() {
+        int nit = FIRST_NIT;
+        for (Organisation firm : participants()) {
+            nit--;
+            commands.submit(ChangeOrganisation.class, firm.id(), change.formData(firm).put("taxId", new TaxId(String.valueOf(nit)).toString()));
+        }
     }
 
     private void defineCodes() {
-        commands.submit(DefineClusterCodes.class, initiatives.named(INITIATIVE), JsonNodeFactory.instance.objectNode().put("codes", "271, 2731, 351, 4321").put("chambers", "Medellín"));
+        commands.submit(DefineClusterCodes.class, initiatives.named(INITIATIVE), JsonNodeFactory.instance.objectNode().put("codes", "271, 2731, 3511"));
     }
 
-    private void load(LocalDate day, IntStream otherFirms, boolean firstCancelled) {
-        UUID initiative = initiatives.named(INITIATIVE);
-        List<UUID> participants = participation.firms(initiative).stream().map(RegisteredActor::organisation).toList();
-        List<String> nits = organisations.known(participants).stream().flatMap(it -> Stream.ofNullable(it.taxId())).map(TaxId::digits).sorted(Comparator.reverseOrder()).toList();
+    private void load(LocalDate day, IntStream otherFirms, String cancelled) {
+        
         StringBuilder csv = new StringBuilder("nit,estado_matricula,cod_ciiu_act_econ_pri,camara_comercio\n");
-        nits.forEach(it -> csv.append(row(it, firstCancelled && it.equals(nits.get(0)), CODES.get(0))));
+        for (Organisation firm : participants()) {
+            Optional.ofNullable(firm.taxId()).ifPresent(it -> csv.append(row(it.digits(), firm.name().equals(cancelled), CODES.get(0))));
+        }
         otherFirms.forEach(it -> csv.append(row(String.valueOf(FIRST_NIT + it), false, CODES.get(it % CODES.size()))));
-        load.execute(access.visible(initiative), new ByteArrayResource(csv.toString().getBytes(StandardCharsets.UTF_8)), day, "Registro mercantil (datos inventados)");
+        load.execute(access.visible(initiatives.named(INITIATIVE)), new ByteArrayResource(csv.toString().getBytes(StandardCharsets.UTF_8)), day, "Registro mercantil (datos inventados)");
     }
 
     private static String row(String nit, boolean cancelled, String code) {
