@@ -12,7 +12,9 @@
             "platform",
             "workflow :: *"
         })
-@Tables(owned = {"assessment_*"}, published = "assessment_questionnaire")
+@Tables(
+        owned = {"assessment_*"},
+        published = "assessment_questionnaire")
 @ApiTag(ApiSubject.ASSESSMENTS)
 @NullMarked
 package org.hito.assessment;

@@ -31,12 +31,20 @@ class DemoAssessment implements DemoFeature {
     @Override
     public List<Act> acts(LocalDate today) {
         return List.of(
-                new Act("admin", today.minusDays(200), () -> questionnaires.load(new ClassPathResource("questionnaires/example.yaml"))),
+                new Act(
+                        "admin",
+                        today.minusDays(200),
+                        () -> questionnaires.load(new ClassPathResource("questionnaires/example.yaml"))),
                 new Act("director", today.minusDays(6), this::assignGap));
     }
 
     private void assignGap() {
-        Target item = Target.of(initiatives.named("Energía Eléctrica")).with("scheme", "fondo-regional").with("item", "empresas");
-        commands.run(AddGapTodo.class, item, new AddGapTodo.GapTodoInput(acts.id("professional").toString(), null));
+        Target item = Target.of(initiatives.named("Energía Eléctrica"))
+                .with("scheme", "fondo-regional")
+                .with("item", "empresas");
+        commands.run(
+                AddGapTodo.class,
+                item,
+                new AddGapTodo.GapTodoInput(acts.id("professional").toString(), null));
     }
 }

@@ -1,20 +1,16 @@
 package org.hito.demo;
 
-import java.util.Optional;
-import org.hito.organisation.register.Organisation;
-import org.hito.organisation.register.ChangeOrganisation;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
-import java.util.Comparator;
 import java.util.List;
-import java.util.UUID;
+import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.hito.demo.DatedActs.Act;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.enrolment.Participation;
+import org.hito.organisation.register.ChangeOrganisation;
+import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
-import org.hito.organisation.register.RegisteredActor;
 import org.hito.platform.TaxId;
 import org.hito.results.base.DefineClusterCodes;
 import org.hito.results.base.LoadExtract;
@@ -42,7 +38,14 @@ class DemoBusinessBase implements DemoFeature {
     private final LoadExtract load;
     private final ChangeOrganisation change;
 
-    DemoBusinessBase(DemoInitiatives initiatives, InitiativeAccess access, Participation participation, Organisations organisations, FormCommands commands, LoadExtract load, ChangeOrganisation change) {
+    DemoBusinessBase(
+            DemoInitiatives initiatives,
+            InitiativeAccess access,
+            Participation participation,
+            Organisations organisations,
+            FormCommands commands,
+            LoadExtract load,
+            ChangeOrganisation change) {
         this.initiatives = initiatives;
         this.access = access;
         this.participation = participation;
@@ -56,35 +59,51 @@ class DemoBusinessBase implements DemoFeature {
     public List<Act> acts(LocalDate today) {
         return List.of(
                 new Act(BY, today.minusDays(201), this::addTaxIds),
-new Act(BY, today.minusDays(200), this::defineCodes),
+                new Act(BY, today.minusDays(200), this::defineCodes),
                 new Act(BY, today.minusDays(199), () -> load(today.minusDays(205), IntStream.range(0, 160), "")),
-                new Act(BY, today.minusDays(18), () -> load(today.minusDays(22), IntStream.range(7, 178), "Iluminación Andina")));
+                new Act(
+                        BY,
+                        today.minusDays(18),
+                        () -> load(today.minusDays(22), IntStream.range(7, 178), "Iluminación Andina")));
     }
 
     private List<Organisation> participants() {
-        return participation.firms(initiatives.named(INITIATIVE)).stream().map(it -> organisations.known(it.organisation())).toList();
+        return participation.firms(initiatives.named(INITIATIVE)).stream()
+                .map(it -> organisations.known(it.organisation()))
+                .toList();
     }
 
     private void addTaxIds() {
         int nit = FIRST_NIT;
         for (Organisation firm : participants()) {
             nit--;
-            commands.submit(ChangeOrganisation.class, firm.id(), change.formData(firm).put("taxId", new TaxId(String.valueOf(nit)).toString()));
+            commands.submit(
+                    ChangeOrganisation.class,
+                    firm.id(),
+                    change.formData(firm).put("taxId", new TaxId(String.valueOf(nit)).toString()));
         }
     }
 
     private void defineCodes() {
-        commands.submit(DefineClusterCodes.class, initiatives.named(INITIATIVE), JsonNodeFactory.instance.objectNode().put("codes", "271, 2731, 3511"));
+        commands.submit(
+                DefineClusterCodes.class,
+                initiatives.named(INITIATIVE),
+                JsonNodeFactory.instance.objectNode().put("codes", "271, 2731, 3511"));
     }
 
     private void load(LocalDate day, IntStream otherFirms, String cancelled) {
-        
+
         StringBuilder csv = new StringBuilder("nit,estado_matricula,cod_ciiu_act_econ_pri,camara_comercio\n");
         for (Organisation firm : participants()) {
-            Optional.ofNullable(firm.taxId()).ifPresent(it -> csv.append(row(it.digits(), firm.name().equals(cancelled), CODES.get(0))));
+            Optional.ofNullable(firm.taxId())
+                    .ifPresent(it -> csv.append(row(it.digits(), firm.name().equals(cancelled), CODES.get(0))));
         }
         otherFirms.forEach(it -> csv.append(row(String.valueOf(FIRST_NIT + it), false, CODES.get(it % CODES.size()))));
-        load.execute(access.visible(initiatives.named(INITIATIVE)), new ByteArrayResource(csv.toString().getBytes(StandardCharsets.UTF_8)), day, "Registro mercantil (datos inventados)");
+        load.execute(
+                access.visible(initiatives.named(INITIATIVE)),
+                new ByteArrayResource(csv.toString().getBytes(StandardCharsets.UTF_8)),
+                day,
+                "Registro mercantil (datos inventados)");
     }
 
     private static String row(String nit, boolean cancelled, String code) {

@@ -1,10 +1,10 @@
 package org.hito.demo;
 
-import org.hito.organisation.activity.SetActivityCodes;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.hito.demo.DatedActs.Act;
+import org.hito.organisation.activity.SetActivityCodes;
 import org.hito.organisation.contact.RecordContact;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.workflow.task.FormCommands;
@@ -36,11 +36,14 @@ class DemoFirmDetails implements DemoFeature {
     @Override
     public List<Act> acts(LocalDate today) {
         Sample sample = texts.read("firm-details.json", today, Sample.class);
-        return sample.firms().stream().map(it -> new Act("professional", sample.day(), () -> complete(sample, it))).toList();
+        return sample.firms().stream()
+                .map(it -> new Act("professional", sample.day(), () -> complete(sample, it)))
+                .toList();
     }
 
     private void complete(Sample sample, Firm firm) {
-        UUID id = register.meant(initiatives.named(sample.initiative()), firm.name()).orElseThrow();
+        UUID id = register.meant(initiatives.named(sample.initiative()), firm.name())
+                .orElseThrow();
         commands.submit(SetActivityCodes.class, id, firm.codes());
         commands.submit(RecordContact.class, id, firm.contact());
     }

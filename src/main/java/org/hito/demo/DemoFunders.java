@@ -39,7 +39,13 @@ class DemoFunders implements DemoFeature {
     private final Contributions contributions;
     private final FormCommands commands;
 
-    DemoFunders(DemoTexts texts, DemoActs acts, DemoInitiatives initiatives, DemoProjects projects, Contributions contributions, FormCommands commands) {
+    DemoFunders(
+            DemoTexts texts,
+            DemoActs acts,
+            DemoInitiatives initiatives,
+            DemoProjects projects,
+            Contributions contributions,
+            FormCommands commands) {
         this.texts = texts;
         this.acts = acts;
         this.initiatives = initiatives;
@@ -51,7 +57,9 @@ class DemoFunders implements DemoFeature {
     @Override
     public List<Act> acts(LocalDate today) {
         Sample sample = texts.read("funders.json", today, Sample.class);
-        return sample.steps().stream().map(it -> new Act(it.by(), it.day(), () -> play(sample, it))).toList();
+        return sample.steps().stream()
+                .map(it -> new Act(it.by(), it.day(), () -> play(sample, it)))
+                .toList();
     }
 
     private void play(Sample sample, Step step) {
@@ -60,18 +68,30 @@ class DemoFunders implements DemoFeature {
         ObjectNode data = step.data();
         String day = acts.today().toString();
         switch (step.kind()) {
-            case PLEDGE -> submit(RecordContribution.class, initiative, initiative, data.put("initiative", initiative.toString()).put("project", project.toString()));
+            case PLEDGE ->
+                submit(
+                        RecordContribution.class,
+                        initiative,
+                        initiative,
+                        data.put("initiative", initiative.toString()).put("project", project.toString()));
             case RECEIPT -> submit(RecordReceipt.class, contribution(project, step), initiative, data.put("day", day));
-            case DIRECT_EXPENSE -> submit(SpendContribution.class, contribution(project, step), initiative, data.put("day", day));
+            case DIRECT_EXPENSE ->
+                submit(SpendContribution.class, contribution(project, step), initiative, data.put("day", day));
             case SHARED_EXPENSE -> submit(RecordSpending.class, project, initiative, data.put("spentOn", day));
         }
     }
 
-    private <S, R> void submit(Class<? extends FormCommand<S, R>> command, UUID subject, UUID initiative, ObjectNode data) {
-        commands.submit(command, subject, (ObjectNode) acts.withEvidence(data, initiative, commands.form(command, subject).reference()));
+    private <S, R> void submit(
+            Class<? extends FormCommand<S, R>> command, UUID subject, UUID initiative, ObjectNode data) {
+        commands.submit(command, subject, (ObjectNode) acts.withEvidence(
+                data, initiative, commands.form(command, subject).reference()));
     }
 
     private UUID contribution(UUID project, Step step) {
-        return contributions.ofProject(project).stream().filter(it -> it.contributor().equals(step.funder())).findFirst().orElseThrow().id();
+        return contributions.ofProject(project).stream()
+                .filter(it -> it.contributor().equals(step.funder()))
+                .findFirst()
+                .orElseThrow()
+                .id();
     }
 }

@@ -47,12 +47,14 @@ class DemoGoals implements DemoFeature {
     public List<Act> acts(LocalDate today) {
         Sample sample = texts.read("goals.json", today, Sample.class);
         return List.of(
-                new Act("secretary", sample.added(), () -> sample.goals().forEach(it -> commands.submit(AddGoal.class, Target.NONE, it.data()))),
+                new Act("secretary", sample.added(), () -> sample.goals()
+                        .forEach(it -> commands.submit(AddGoal.class, Target.NONE, it.data()))),
                 new Act("professional", sample.linked(), () -> link(sample)));
     }
 
     private void link(Sample sample) {
-        Map<String, String> ids = goals.all().stream().collect(Collectors.toMap(Goal::code, it -> it.id().toString()));
+        Map<String, String> ids = goals.all().stream()
+                .collect(Collectors.toMap(Goal::code, it -> it.id().toString()));
         for (GoalSubject subject : subjects.in(initiatives.named(sample.initiative()))) {
             ObjectNode data = JsonNodeFactory.instance.objectNode();
             ArrayNode chosen = data.putArray("goals");

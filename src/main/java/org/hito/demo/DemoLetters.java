@@ -33,7 +33,10 @@ class DemoLetters implements DemoFeature {
     public List<Act> acts(LocalDate today) {
         Sample sample = texts.read("letters.json", today, Sample.class);
         return sample.letters().stream()
-                .map(it -> new Act("secretary", LocalDate.parse(it.path("day").asString()), () -> file(initiatives.named(sample.initiative()), it)))
+                .map(it -> new Act(
+                        "secretary",
+                        LocalDate.parse(it.path("day").asString()),
+                        () -> file(initiatives.named(sample.initiative()), it)))
                 .toList();
     }
 

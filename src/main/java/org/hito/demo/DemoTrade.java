@@ -22,7 +22,13 @@ import tools.jackson.databind.node.ObjectNode;
 @Profile("demo")
 class DemoTrade implements DemoFeature {
 
-    record Sample(String initiative, String need, ObjectNode referral, ObjectNode outcome, List<ObjectNode> listings, ObjectNode deal) {}
+    record Sample(
+            String initiative,
+            String need,
+            ObjectNode referral,
+            ObjectNode outcome,
+            List<ObjectNode> listings,
+            ObjectNode deal) {}
 
     private final DemoTexts texts;
     private final DemoInitiatives initiatives;
@@ -30,7 +36,12 @@ class DemoTrade implements DemoFeature {
     private final ActorRegister register;
     private final FormCommands commands;
 
-    DemoTrade(DemoTexts texts, DemoInitiatives initiatives, DemoNeeds needs, ActorRegister register, FormCommands commands) {
+    DemoTrade(
+            DemoTexts texts,
+            DemoInitiatives initiatives,
+            DemoNeeds needs,
+            ActorRegister register,
+            FormCommands commands) {
         this.texts = texts;
         this.initiatives = initiatives;
         this.needs = needs;
@@ -42,7 +53,8 @@ class DemoTrade implements DemoFeature {
     public List<Act> acts(LocalDate today) {
         Sample sample = texts.read("trade.json", today, Sample.class);
         List<Act> acts = new ArrayList<>();
-        sample.listings().forEach(it -> acts.add(act(it, "agreedOn", () -> submit(AddListing.class, sample, it, "firm"))));
+        sample.listings()
+                .forEach(it -> acts.add(act(it, "agreedOn", () -> submit(AddListing.class, sample, it, "firm"))));
         acts.add(act(sample.outcome(), "decidedOn", () -> refer(sample)));
         acts.add(act(sample.deal(), "day", () -> submit(RecordDirectDeal.class, sample, sample.deal(), "seller")));
         return acts;
@@ -54,12 +66,14 @@ class DemoTrade implements DemoFeature {
 
     private void refer(Sample sample) {
         UUID need = needs.need(initiatives.named(sample.initiative()), sample.need());
-        UUID referral = commands.submit(ReferNeed.class, need, sample.referral()).id();
+        UUID referral =
+                commands.submit(ReferNeed.class, need, sample.referral()).id();
         commands.submit(UpdateReferral.class, referral, sample.outcome().setAll(sample.referral()));
     }
 
     /** Replaces the firm's name with its id. */
-    private <R> void submit(Class<? extends FormCommand<Initiative, R>> command, Sample sample, ObjectNode data, String firmField) {
+    private <R> void submit(
+            Class<? extends FormCommand<Initiative, R>> command, Sample sample, ObjectNode data, String firmField) {
         UUID initiative = initiatives.named(sample.initiative());
         UUID firm = register.meant(initiative, data.path(firmField).asString()).orElseThrow();
         commands.submit(command, initiative, data.deepCopy().put(firmField, firm.toString()));

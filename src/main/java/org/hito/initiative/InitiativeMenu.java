@@ -54,8 +54,10 @@ public final class InitiativeMenu {
     }
 
     private Stream<String> paths(SectionPage page) {
-        return Stream.concat(Stream.of(URI.create(url(page)).getPath()),
-                page.included().stream().map(suffix -> "/initiatives/" + reader.initiative().id() + suffix));
+        return Stream.concat(
+                Stream.of(URI.create(url(page)).getPath()),
+                page.included().stream()
+                        .map(suffix -> "/initiatives/" + reader.initiative().id() + suffix));
     }
 
     private String url(SectionPage page) {

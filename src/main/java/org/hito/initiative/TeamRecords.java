@@ -37,13 +37,14 @@ class TeamRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("team", "initiative_member")
-                .liveTable(LiveTable.of("team-members", "initiative_member it", "/initiatives/{it.initiative}/direction")
-                        .keyedByText("concat(it.initiative, '-', it.person, '-', it.role)")
-                        .where("it.role <> 'SERVICE_ACCOUNT'")
-                        .initiative("it.initiative")
-                        .person("person", "it.person")
-                        .code("role", "it.role", "Role", TeamRole.values())
-                        .time("since", "it.since"))
+                .liveTable(
+                        LiveTable.of("team-members", "initiative_member it", "/initiatives/{it.initiative}/direction")
+                                .keyedByText("concat(it.initiative, '-', it.person, '-', it.role)")
+                                .where("it.role <> 'SERVICE_ACCOUNT'")
+                                .initiative("it.initiative")
+                                .person("person", "it.person")
+                                .code("role", "it.role", "Role", TeamRole.values())
+                                .time("since", "it.since"))
                 .readableBy(READERS)
                 .events(
                         "initiative.stand-in-named",

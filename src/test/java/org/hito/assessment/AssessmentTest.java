@@ -85,7 +85,8 @@ class AssessmentTest {
     CommunityCalendar calendar;
 
     private final String scheme = UUID.randomUUID().toString();
-    private final String source = FILE.formatted(scheme, Arrays.toString(LinkedPage.values()).toLowerCase(Locale.ROOT));
+    private final String source =
+            FILE.formatted(scheme, Arrays.toString(LinkedPage.values()).toLowerCase(Locale.ROOT));
     private UUID admin;
     private CreationScene.Stage stage;
     private String path;
@@ -117,19 +118,30 @@ class AssessmentTest {
         List<JsonNode> after = items(path);
         assertThat(before)
                 .filteredOn(it -> !after.contains(it))
-                .containsExactlyElementsOf(before.stream().filter(it -> it.path("evidence").toString().contains(todo)).toList())
+                .containsExactlyElementsOf(before.stream()
+                        .filter(it -> it.path("evidence").toString().contains(todo))
+                        .toList())
                 .extracting(AssessmentTest::result)
                 .containsExactly("done 0 NOT_MET", "one 0 NEEDS_JUDGEMENT");
         assertThat(after)
                 .extracting(AssessmentTest::result)
-                .contains("done 50 MET", "one 1 NEEDS_JUDGEMENT", "events null NO_DATA", "forms null NO_DATA", "pages null NEEDS_JUDGEMENT");
+                .contains(
+                        "done 50 MET",
+                        "one 1 NEEDS_JUDGEMENT",
+                        "events null NO_DATA",
+                        "forms null NO_DATA",
+                        "pages null NEEDS_JUDGEMENT");
         assertThat(items(path + "?at=" + earlier)).isEqualTo(before);
     }
 
     @Test
     void anItemHasOneOpenTodo() {
         String page = path.replace("/api", "") + "/items/events";
-        Answer.of(mvc, 422, post("/api" + page + "/todo").with(as.person(stage.director())), "{\"assignee\":\"" + admin + "\"}");
+        Answer.of(
+                mvc,
+                422,
+                post("/api" + page + "/todo").with(as.person(stage.director())),
+                "{\"assignee\":\"" + admin + "\"}");
         String todo = addTodo("events");
 
         send(409, stage.director(), post("/api" + page + "/todo"));
@@ -138,13 +150,19 @@ class AssessmentTest {
 
         send(200, stage.director(), post("/api/todos/" + todo + "/complete"));
         Answer.of(mvc, 302, post(page + "/todo").param("due", "2190-01-31").with(as.visitor(stage.director())));
-        assertThat(send(200, stage.director(), get("/api" + page)).at("/todo/due").asString()).isEqualTo("2190-01-31");
+        assertThat(send(200, stage.director(), get("/api" + page))
+                        .at("/todo/due")
+                        .asString())
+                .isEqualTo("2190-01-31");
     }
 
     @Test
     void theEvidenceOpensAndIsExportedWithItsFiles() throws IOException {
         scene.workUntil(stage, "submit-milestone");
-        assertThat(items(path).stream().flatMap(it -> it.findValuesAsString("url").stream()).map(it -> it.split("#", -1)[0]).distinct())
+        assertThat(items(path).stream()
+                        .flatMap(it -> it.findValuesAsString("url").stream())
+                        .map(it -> it.split("#", -1)[0])
+                        .distinct())
                 .hasSizeGreaterThan(LinkedPage.values().length)
                 .allSatisfy(this::open);
 
@@ -155,7 +173,9 @@ class AssessmentTest {
                 entries.put(entry.getName(), new String(zip.readAllBytes(), StandardCharsets.UTF_8));
             }
         }
-        assertThat(entries).containsEntry(scheme + ".yaml", source).containsKeys("04-team/team-members.xlsx", "06-forms/dossier-forms.xlsx");
+        assertThat(entries)
+                .containsEntry(scheme + ".yaml", source)
+                .containsKeys("04-team/team-members.xlsx", "06-forms/dossier-forms.xlsx");
         assertThat(entries.keySet()).anyMatch(it -> it.startsWith("06-forms/1-"));
         assertThat(entries.get("index.html")).contains("ningún sello", "href=\"06-forms/1-", "&lt;b&gt;Ñ");
     }
@@ -201,44 +221,63 @@ class AssessmentTest {
         clock.advance(Duration.ofDays(2));
 
         assertThat(items(path + "?at=" + earlier)).hasSize(tables.byName().size());
-        assertThat(Answer.of(mvc, 200, get("/questionnaires/format").with(as.visitor(admin)))).contains("ENROLLED").doesNotContain("??");
+        assertThat(Answer.of(mvc, 200, get("/questionnaires/format").with(as.visitor(admin))))
+                .contains("ENROLLED")
+                .doesNotContain("??");
     }
 
     @Test
     void aFileReplacesItsQuestionnaireUntilItIsWithdrawn() {
         for (String charset : List.of("UTF-8", "UTF-16LE", "windows-1252")) {
-            load(201, admin, (charset.startsWith("UTF") ? "\ufeff" : "") + source.replace("<b>Ñ</b>", charset), charset);
-            assertThat(send(200, stage.director(), get(path)).path("title").asString()).isEqualTo("Fundación " + charset);
+            load(
+                    201,
+                    admin,
+                    (charset.startsWith("UTF") ? "\ufeff" : "") + source.replace("<b>Ñ</b>", charset),
+                    charset);
+            assertThat(send(200, stage.director(), get(path)).path("title").asString())
+                    .isEqualTo("Fundación " + charset);
         }
         load(413, admin, source + "#".repeat(205_000), "UTF-8");
         byte[] invalid = source.replace("todos", "to-dos").getBytes(StandardCharsets.UTF_8);
-        assertThat(Answer.of(mvc, 422, multipart("/questionnaires").file("file", invalid).with(as.visitor(admin))))
+        assertThat(Answer.of(
+                        mvc,
+                        422,
+                        multipart("/questionnaires").file("file", invalid).with(as.visitor(admin))))
                 .contains("items.done.table", "items.two.table", "Línea 6");
-        assertThat(Answer.of(mvc, 200, get("/api/questionnaires/" + scheme + ".yaml").with(as.person(admin)))).contains("Fundación windows-1252");
+        assertThat(Answer.of(
+                        mvc, 200, get("/api/questionnaires/" + scheme + ".yaml").with(as.person(admin))))
+                .contains("Fundación windows-1252");
 
         send(204, admin, delete("/api/questionnaires/" + scheme));
         send(404, stage.director(), get(path));
     }
 
     @Test
-    void aFileThatIsChangedInTheDatabaseIsDetected(@Autowired RecordCheck check, @Autowired JdbcClient jdbc, @Autowired TransactionTemplate transaction) {
+    void aFileThatIsChangedInTheDatabaseIsDetected(
+            @Autowired RecordCheck check, @Autowired JdbcClient jdbc, @Autowired TransactionTemplate transaction) {
         addTodo("one");
         transaction.executeWithoutResult(status -> {
             status.setRollbackOnly();
-            jdbc.sql("UPDATE assessment_questionnaire SET content = 'changed' WHERE scheme = ?").param(scheme).update();
+            jdbc.sql("UPDATE assessment_questionnaire SET content = 'changed' WHERE scheme = ?")
+                    .param(scheme)
+                    .update();
 
-            assertThat(check.differences(it -> Set.of("questionnaire", "assessment-gap").contains(it.name())))
+            assertThat(check.differences(
+                            it -> Set.of("questionnaire", "assessment-gap").contains(it.name())))
                     .extracting(Difference::field)
                     .containsExactly("questionnaireHash");
         });
     }
 
     private static String result(JsonNode item) {
-        return item.path("id").asString() + " " + item.path("value") + " " + item.path("state").asString();
+        return item.path("id").asString() + " " + item.path("value") + " "
+                + item.path("state").asString();
     }
 
     private String addTodo(String item) {
-        return send(201, stage.director(), post(path + "/items/" + item + "/todo")).path("id").asString();
+        return send(201, stage.director(), post(path + "/items/" + item + "/todo"))
+                .path("id")
+                .asString();
     }
 
     private List<JsonNode> items(String url) {
@@ -250,7 +289,12 @@ class AssessmentTest {
     }
 
     private void load(int status, UUID person, String text, String charset) {
-        Answer.of(mvc, status, multipart("/api/questionnaires").file("file", text.getBytes(Charset.forName(charset))).with(as.person(person)));
+        Answer.of(
+                mvc,
+                status,
+                multipart("/api/questionnaires")
+                        .file("file", text.getBytes(Charset.forName(charset)))
+                        .with(as.person(person)));
     }
 
     private JsonNode send(int status, UUID person, MockHttpServletRequestBuilder request) {

@@ -2,7 +2,6 @@ package org.hito.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.hito.audit.record.AuditedColumns;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -14,6 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.audit.record.AuditedColumns;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 

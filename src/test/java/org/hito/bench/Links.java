@@ -84,7 +84,9 @@ public final class Links {
     /** Without ids, numbers and the values of its parameters. */
     private static String kind(String path) {
         String[] parts = path.split("\\?", 2);
-        String place = withoutIds(parts[0]).replaceAll("/\\d[\\d-]*", "/{n}").replaceFirst("(/assessments/.*/items/).*", "$1{item}");
+        String place = withoutIds(parts[0])
+                .replaceAll("/\\d[\\d-]*", "/{n}")
+                .replaceFirst("(/assessments/.*/items/).*", "$1{item}");
         return parts.length == 1
                 ? place
                 : Arrays.stream(parts[1].split("&"))

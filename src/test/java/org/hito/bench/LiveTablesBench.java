@@ -2,10 +2,10 @@ package org.hito.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.management.MemoryType;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -309,8 +309,15 @@ class SoundPagesIT {
         see(pages, "director", operating + "/encounters", operating + "/encounters/new", ahead, ahead + "/door");
         see(pages, "director", past, past + "/deals", past + "/contacts", ahead + "/meetings", ahead + "/changes");
         see(pages, "director", ahead + "/call-off");
-        see(pages, "director", "/deals/" + id("SELECT id::text FROM encounter_deal WHERE encounter IS NOT NULL LIMIT 1") + "/correction");
-        see(pages, "director", "/deals/" + id("SELECT id::text FROM encounter_deal WHERE encounter IS NULL LIMIT 1") + "/edit");
+        see(
+                pages,
+                "director",
+                "/deals/" + id("SELECT id::text FROM encounter_deal WHERE encounter IS NOT NULL LIMIT 1")
+                        + "/correction");
+        see(
+                pages,
+                "director",
+                "/deals/" + id("SELECT id::text FROM encounter_deal WHERE encounter IS NULL LIMIT 1") + "/edit");
         see(pages, "firm", "/firm" + operating + "/directory", "/firm" + operating + "/listing");
         String network = "/networks/" + id("SELECT id::text FROM business_network ORDER BY at LIMIT 1");
         see(pages, "director", operating + "/networks", operating + "/networks/new", network, network + "/events");

@@ -97,7 +97,8 @@ class CommandRoutesTest {
                 .filteredOn(
                         it -> it.matches(
                                 "(CallOff|Cancel|Close|Discard|Drop|End|Erase|Merge|Remove|Reset|Retire|Revoke|Waive|Withdraw|WriteOff)[A-Z].*"))
-                .containsExactlyInAnyOrder("RemoveCommunity", "RemoveGuest", "RemovePaper", "RetireGoal", "WithdrawProposal");
+                .containsExactlyInAnyOrder(
+                        "RemoveCommunity", "RemoveGuest", "RemovePaper", "RetireGoal", "WithdrawProposal");
     }
 
     @Test

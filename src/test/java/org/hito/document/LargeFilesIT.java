@@ -3,7 +3,6 @@ package org.hito.document;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.StandardOpenOption;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +16,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -106,9 +106,16 @@ class LargeFilesIT {
 
     private void extractsHaveTheirOwnLimit(Stage stage) throws IOException, InterruptedException {
         String route = "/api/initiatives/" + stage.initiative() + "/business-base";
-        String row = ",Empresa de la regional S.A.S.,ACTIVA," + scene.initiative(stage).economicActivity();
-        Path extract = Files.writeString(folder.resolve("extract.csv"), "nit,razon_social,estado_matricula,cod_ciiu_act_econ_pri\n");
-        Files.write(extract, IntStream.range(900_000_000, 900_500_000).mapToObj(it -> it + row).toList(), StandardOpenOption.APPEND);
+        String row = ",Empresa de la regional S.A.S.,ACTIVA,"
+                + scene.initiative(stage).economicActivity();
+        Path extract = Files.writeString(
+                folder.resolve("extract.csv"), "nit,razon_social,estado_matricula,cod_ciiu_act_econ_pri\n");
+        Files.write(
+                extract,
+                IntStream.range(900_000_000, 900_500_000)
+                        .mapToObj(it -> it + row)
+                        .toList(),
+                StandardOpenOption.APPEND);
 
         assertThat(upload(route, extract).body()).contains("\"firms\":500000");
         assertThat(upload("/api/actor-imports", extract).body()).containsAnyOf("20 MB", "25 MB");
@@ -121,7 +128,8 @@ class LargeFilesIT {
             port = free.getLocalPort();
         }
         List<String> arguments = new ArrayList<>(List.of(
-                "--spring.profiles.active=plain", "--hito.max-large-upload=30MB",
+                "--spring.profiles.active=plain",
+                "--hito.max-large-upload=30MB",
                 "--server.address=127.0.0.1",
                 "--server.port=" + port,
                 "--hito.data-dir=" + folder.resolve("data")));

@@ -4,22 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
-import org.hito.platform.Actor;
-import org.hito.platform.CurrentActor;
-import org.hito.identity.PeopleRegister;
-import org.hito.audit.AuditStream;
-import org.hito.audit.RecordCheck;
-import java.util.Set;
 import com.jayway.jsonpath.JsonPath;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.firms.need.PhaseNeeds;
+import org.hito.identity.PeopleRegister;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.KnownFirm;
+import org.hito.platform.Actor;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -37,17 +37,38 @@ class FirmTradeTest {
 
     private static final String DAY = "2026-01-10";
 
-    @Autowired MockMvc mvc;
-    @Autowired As as;
-    @Autowired CreationScene scene;
-    @Autowired ActorRegister register;
-    @Autowired PhaseNeeds phaseNeeds;
-    @Autowired CommunityCalendar calendar;
-    @Autowired TransactionTemplate transaction;
-    @Autowired JdbcTemplate jdbc;
-    @Autowired RecordCheck check;
-    @Autowired PeopleRegister people;
-    @Autowired CurrentActor actor;
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    ActorRegister register;
+
+    @Autowired
+    PhaseNeeds phaseNeeds;
+
+    @Autowired
+    CommunityCalendar calendar;
+
+    @Autowired
+    TransactionTemplate transaction;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    RecordCheck check;
+
+    @Autowired
+    PeopleRegister people;
+
+    @Autowired
+    CurrentActor actor;
 
     private record Firm(UUID id, String name, UUID account) {}
 
@@ -72,7 +93,8 @@ class FirmTradeTest {
         String need = "/needs/" + values(director, path + "/needs", "id").get(0);
         Map<String, Object> referral = Map.of("institution", "Bancóldex", "referredOn", DAY);
         String edit = "/referrals/" + id(send(201, director, need + "/referrals", referral)) + "/edit";
-        assertThat(values(director, path + "/needs?standing=ANSWERED", "standing")).containsExactly("ANSWERED");
+        assertThat(values(director, path + "/needs?standing=ANSWERED", "standing"))
+                .containsExactly("ANSWERED");
 
         send(422, director, edit, referral, "outcome", "OBTAINED", "decidedOn", "2026-01-09");
         send(200, director, edit, referral, "outcome", "OBTAINED", "amount", 85_000_000);
@@ -85,7 +107,8 @@ class FirmTradeTest {
         UUID chair = scene.chair(stage);
         read(404, chair, need + "/referrals");
         send(404, chair, edit, referral, "outcome", "DENIED");
-        assertThat(read(200, chair, path + "/history") + read(200, chair, table("referrals"))).doesNotContain("Bancóldex");
+        assertThat(read(200, chair, path + "/history") + read(200, chair, table("referrals")))
+                .doesNotContain("Bancóldex");
 
         send(200, director, edit, referral, "outcome", "ANNULLED");
         needsOfPhase(List.of());
@@ -107,9 +130,12 @@ class FirmTradeTest {
         assertNotListed();
 
         String id = id(send(200, seller.account(), own, listing, "agreed", true));
-        assertThat(values(buyer.account(), directory + "?q=ALGODON telares", "firm")).containsExactly(seller.name());
+        assertThat(values(buyer.account(), directory + "?q=ALGODON telares", "firm"))
+                .containsExactly(seller.name());
         assertThat(values(buyer.account(), directory + "?q=acero", "firm")).isEmpty();
-        assertThat(page(buyer.account(), directory)).contains("Algodón &lt;orgánico&gt;").doesNotContain("/actors/");
+        assertThat(page(buyer.account(), directory))
+                .contains("Algodón &lt;orgánico&gt;")
+                .doesNotContain("/actors/");
         assertThat(values(director, table("listings"), "id")).containsExactly(id);
         assertThat(read(200, director, "/search?q=algodon")).contains(id);
         CreationScene.Stage other = scene.registered();
@@ -136,8 +162,13 @@ class FirmTradeTest {
         assertThat(page(director, path + "/directory")).contains("De forma verbal");
         send(200, director, "/listings/" + second + "/withdraw", Map.of());
 
-        UUID enrolment = jdbc.queryForObject("SELECT id FROM enrolment WHERE organisation = ?", UUID.class, seller.id());
-        Answer.of(mvc, 200, post("/api/enrolments/" + enrolment + "/drop").with(as.person(director)), "{\"grounds\":\"Se mudó de región\"}");
+        UUID enrolment =
+                jdbc.queryForObject("SELECT id FROM enrolment WHERE organisation = ?", UUID.class, seller.id());
+        Answer.of(
+                mvc,
+                200,
+                post("/api/enrolments/" + enrolment + "/drop").with(as.person(director)),
+                "{\"grounds\":\"Se mudó de región\"}");
 
         assertNotListed();
         read(404, seller.account(), "/firm" + path + "/directory");
@@ -150,7 +181,10 @@ class FirmTradeTest {
         send(201, director, path + "/directory", listing, "firm", seller.id());
         send(201, director, path + "/directory", listing, "firm", duplicate);
 
-        Answer.of(mvc, 200, post("/api/actors/" + seller.id() + "/merge").with(as.person(director)),
+        Answer.of(
+                mvc,
+                200,
+                post("/api/actors/" + seller.id() + "/merge").with(as.person(director)),
                 "{\"other\":\"%s\",\"grounds\":\"Es la misma empresa\"}".formatted(duplicate));
 
         assertThat(values(director, path + "/directory", "firm")).containsExactly(seller.name());
@@ -162,14 +196,56 @@ class FirmTradeTest {
     @Test
     void eachDealCountsOnceWithOrWithoutAnEvent() {
         String today = calendar.today().toString();
-        String event = "/encounters/" + id(send(201, director, path + "/encounters",
-                Map.of("kind", "FAIR", "name", "Feria", "purpose", "Vender", "agenda", "Toda la tarde", "place", "Bello", "firstDay", today, "guests", "ALL")));
-        Map<String, Object> deal = Map.of("seller", seller.id(), "buyer", buyer.name(), "what", "Telas", "amount", 1000, "currency", "COP", "day", today);
+        String event = "/encounters/"
+                + id(send(
+                        201,
+                        director,
+                        path + "/encounters",
+                        Map.of(
+                                "kind",
+                                "FAIR",
+                                "name",
+                                "Feria",
+                                "purpose",
+                                "Vender",
+                                "agenda",
+                                "Toda la tarde",
+                                "place",
+                                "Bello",
+                                "firstDay",
+                                today,
+                                "guests",
+                                "ALL")));
+        Map<String, Object> deal = Map.of(
+                "seller",
+                seller.id(),
+                "buyer",
+                buyer.name(),
+                "what",
+                "Telas",
+                "amount",
+                1000,
+                "currency",
+                "COP",
+                "day",
+                today);
         String atEvent = id(send(201, director, event + "/deals", deal));
         send(422, director, path + "/deals", deal, "channel", "PLATFORM", "buyer", seller.name());
         String direct = id(send(201, director, path + "/deals", deal, "channel", "PLATFORM"));
         String edit = "/deals/" + direct + "/edit";
-        send(200, director, edit, deal, "action", "CORRECT", "channel", "DIRECTORY", "amount", 2500, "grounds", "Faltaba una factura");
+        send(
+                200,
+                director,
+                edit,
+                deal,
+                "action",
+                "CORRECT",
+                "channel",
+                "DIRECTORY",
+                "amount",
+                2500,
+                "grounds",
+                "Faltaba una factura");
 
         assertThat(values(director, path + "/deals", "channel")).containsExactlyInAnyOrder("EVENT", "DIRECTORY");
         assertThat(values(director, table("deals"), "id")).containsExactlyInAnyOrder(atEvent, direct);
@@ -189,21 +265,27 @@ class FirmTradeTest {
     }
 
     private void assertNotListed() {
-        assertThat(values(buyer.account(), "/firm" + path + "/directory", "firm")).isEmpty();
+        assertThat(values(buyer.account(), "/firm" + path + "/directory", "firm"))
+                .isEmpty();
         assertThat(values(director, table("listings"), "id")).isEmpty();
         assertThat(read(200, director, "/search?q=algodon")).doesNotContain(path + "/directory");
     }
 
     private void assertMatchesAuditLog() {
-        assertThat(check.in(Set.of(AuditStream.initiative(stage.initiative())), Set.of("need", "referral", "listing", "deal"))).isEmpty();
+        assertThat(check.in(
+                        Set.of(AuditStream.initiative(stage.initiative())),
+                        Set.of("need", "referral", "listing", "deal")))
+                .isEmpty();
     }
 
     private Firm firm(CreationScene.Stage in, String prefix) {
         String name = prefix + " " + UUID.randomUUID();
         transaction.executeWithoutResult(status -> register.tell(in.initiative(), List.of(KnownFirm.named(name))));
         Firm firm = new Firm(register.meant(in.initiative(), name).orElseThrow(), name, scene.person("firm", null));
-        return actor.as(Actor.person(scene.person("admin", "ADMINISTRATOR")), () -> { people.change(firm.account(), new PeopleRegister.Change(null, null, null, null, name));
- return firm; });
+        return actor.as(Actor.person(scene.person("admin", "ADMINISTRATOR")), () -> {
+            people.change(firm.account(), new PeopleRegister.Change(null, null, null, null, name));
+            return firm;
+        });
     }
 
     private void needsOfPhase(List<PhaseNeeds.Named> named) {
@@ -219,7 +301,11 @@ class FirmTradeTest {
         for (int i = 0; i < keysAndValues.length; i += 2) {
             data.put(keysAndValues[i], keysAndValues[i + 1]);
         }
-        return Answer.of(mvc, status, post("/api" + to).with(as.person(user)), JsonMapper.shared().writeValueAsString(Map.of("data", data)));
+        return Answer.of(
+                mvc,
+                status,
+                post("/api" + to).with(as.person(user)),
+                JsonMapper.shared().writeValueAsString(Map.of("data", data)));
     }
 
     private String read(int status, UUID user, String from) {

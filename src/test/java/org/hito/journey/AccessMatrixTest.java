@@ -307,7 +307,10 @@ class AccessMatrixTest {
         table.put("/api/forms/register-initiative", List.of(403, 403, 200, 403, 403, 403, 403, 403, 403));
         table.put("/api/initiatives/" + voting + "/funding", List.of(404, 200, 200, 200, 200, 200, 200, 200, 404));
         table.put(
-                "/api/actors/" + one("SELECT min(organisation::text) FROM contribution WHERE project IS NULL AND initiative = '" + voting + "'")
+                "/api/actors/"
+                        + one(
+                                "SELECT min(organisation::text) FROM contribution WHERE project IS NULL AND initiative = '"
+                                        + voting + "'")
                         + "/statement?initiative=" + voting,
                 List.of(404, 200, 200, 200, 200, 200, 200, 200, 404));
         table.put("/api/initiatives/" + voting + "/status", List.of(404, 200, 200, 200, 200, 200, 200, 200, 404));

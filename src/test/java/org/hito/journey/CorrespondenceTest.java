@@ -1,11 +1,12 @@
 package org.hito.journey;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.Map;
 import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import static org.assertj.core.api.Assertions.assertThat;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -16,38 +17,64 @@ class CorrespondenceTest extends ProjectJourney {
     @Test
     void numbersRunByDirectionAndYearAndAreNotReused() {
         JsonNode first = file("INCOMING", "2025-03-01", "").must(201).body();
-        client.post("secretary", "/api" + path(first) + "/correct", correction(first, true)).must(200);
+        client.post("secretary", "/api" + path(first) + "/correct", correction(first, true))
+                .must(200);
         file("INCOMING", "2025-03-02", "").must(201);
         file("OUTGOING", "2025-03-03", "").must(201);
         file("INCOMING", "2026-01-02", "").must(201);
         file("INCOMING", "2026-01-03", " CC-77 ").must(201);
 
-        assertThat(file("INCOMING", "2190-01-01", "cc-77").must(422).body().findValuesAsString("field")).containsExactlyInAnyOrder("day", "number");
+        assertThat(file("INCOMING", "2190-01-01", "cc-77").must(422).body().findValuesAsString("field"))
+                .containsExactlyInAnyOrder("day", "number");
         JsonNode page = read("auditor", letters() + "?limit=3");
         assertThat(page.findValuesAsString("number")).containsExactly("CC-77", "E-2026-0001", "S-2025-0001");
-        JsonNode rest = read("auditor", letters() + "?after=" + page.path("next").asString());
+        JsonNode rest =
+                read("auditor", letters() + "?after=" + page.path("next").asString());
         assertThat(rest.findValuesAsString("number")).containsExactly("E-2025-0002", "E-2025-0001");
         assertThat(rest.findValuesAsString("annulled")).containsExactly("false", "true");
-        assertThat(read("auditor", letters() + "?q=alcaldia+cc-77").findValuesAsString("number")).containsExactly("CC-77");
+        assertThat(read("auditor", letters() + "?q=alcaldia+cc-77").findValuesAsString("number"))
+                .containsExactly("CC-77");
     }
 
     @Test
     void onlyTheTeamAndAuditorsFindALetter() {
         JsonNode letter = file("INCOMING", today(), "").must(201).body();
 
-        for (String path : List.of("/api" + path(letter), letters(), "/api/search?q=" + initiative.substring(0, 8), "/api/tables/letters.json?initiative=" + initiative, "/api/initiatives/" + initiative + "/history")) {
+        for (String path : List.of(
+                "/api" + path(letter),
+                letters(),
+                "/api/search?q=" + initiative.substring(0, 8),
+                "/api/tables/letters.json?initiative=" + initiative,
+                "/api/initiatives/" + initiative + "/history")) {
             assertThat(read("auditor", path).toString()).as(path).contains(subject());
             assertThat(client.get("council1", path).raw().body()).as(path).doesNotContain(subject());
         }
         assertThat(page("secretary", "/initiatives/" + initiative + "/letters")).contains(path(letter));
         assertThat(page("secretary", path(letter))).contains(path(letter) + "/correct");
         assertThat(page("secretary", path(letter) + "/correct")).contains(subject());
-        client.post("council1", "/api" + path(letter) + "/correct", correction(letter, false)).must(404);
-        client.post("auditor", "/api" + path(letter) + "/correct", correction(letter, false)).must(403);
+        client.post("council1", "/api" + path(letter) + "/correct", correction(letter, false))
+                .must(404);
+        client.post("auditor", "/api" + path(letter) + "/correct", correction(letter, false))
+                .must(403);
     }
 
     private ApiClient.Answer file(String direction, String day, String number) {
-        return client.post("secretary", letters(), Map.of("data", Map.of("direction", direction, "day", day, "number", number, "party", "Alcaldía", "subject", subject())));
+        return client.post(
+                "secretary",
+                letters(),
+                Map.of(
+                        "data",
+                        Map.of(
+                                "direction",
+                                direction,
+                                "day",
+                                day,
+                                "number",
+                                number,
+                                "party",
+                                "Alcaldía",
+                                "subject",
+                                subject())));
     }
 
     private static Map<String, JsonNode> correction(JsonNode letter, boolean annulled) {

@@ -43,7 +43,9 @@ final class MarkedRecords {
     void create() {
         String need = keep("needs", submit("record-need", null, path + "/needs", Map.of(), "what"));
         submit("answer-need", need, "/api/needs/" + need + "/answer", Map.of(), "words");
-        keep("referrals", submit("refer-need", need, "/api/needs/" + need + "/referrals", Map.of(), "institution", "notes"));
+        keep(
+                "referrals",
+                submit("refer-need", need, "/api/needs/" + need + "/referrals", Map.of(), "institution", "notes"));
         submit("record-direct-deal", null, path + "/deals", Map.of(), "buyer", "what");
         submit("record-market-step", null, path + "/markets", Map.of(), "evidence");
         keep("anchors", submit("name-anchor", null, path + "/anchors", Map.of(), "what"));

@@ -410,13 +410,19 @@ class ProjectMoneyTest extends ProjectJourney {
         String path = "/api/contributions/" + contribution;
         String ofProject = "/api/projects/" + id + "/spendings";
         String ofInitiative = "/api/initiatives/" + initiative + "/expenses";
-        client.post("secretary", path + "/receipts", Map.of("data", Map.of("day", today(), "amount", 40, "concept", "Giro")))
+        client.post(
+                        "secretary",
+                        path + "/receipts",
+                        Map.of("data", Map.of("day", today(), "amount", 40, "concept", "Giro")))
                 .must(200);
 
         spendAsSecretary(path + "/spendings", Map.of("day", today())).must(200);
-        spendAsSecretary(ofProject, Map.of("spentOn", today(), "purpose", "STUDIES")).must(201);
-        spendAsSecretary(ofInitiative, Map.of("day", today(), "source", "contribution:" + contribution)).must(201);
-        spendAsSecretary(ofInitiative, Map.of("day", today(), "source", "project:" + id, "purpose", "STUDIES")).must(201);
+        spendAsSecretary(ofProject, Map.of("spentOn", today(), "purpose", "STUDIES"))
+                .must(201);
+        spendAsSecretary(ofInitiative, Map.of("day", today(), "source", "contribution:" + contribution))
+                .must(201);
+        spendAsSecretary(ofInitiative, Map.of("day", today(), "source", "project:" + id, "purpose", "STUDIES"))
+                .must(201);
 
         String[] references = {"CT-7701", "FE-88231", "Rubro de ensayos"};
         assertThat(client.get("auditor", ofProject).body().path("items"))
@@ -430,9 +436,12 @@ class ProjectMoneyTest extends ProjectJourney {
         assertThat(page("secretary", "/contributions/" + contribution)).contains(references);
         assertThat(page("secretary", "/projects/" + id)).contains(references);
         receive(contribute("INITIATIVE", "Fundación Semilla", 10), 10).must(200);
-        assertThat(page("secretary", "/initiatives/" + initiative)).contains("/expenses/new").doesNotContain("/measurements/new");
+        assertThat(page("secretary", "/initiatives/" + initiative))
+                .contains("/expenses/new")
+                .doesNotContain("/measurements/new");
         for (String number : List.of("CT-7701", "FE-88231")) {
-            assertThat(client.get("secretary", "/api/search?q=" + number).body().toString()).contains("/projects/" + id);
+            assertThat(client.get("secretary", "/api/search?q=" + number).body().toString())
+                    .contains("/projects/" + id);
         }
     }
 
@@ -449,10 +458,7 @@ class ProjectMoneyTest extends ProjectJourney {
         String contribution = contribute(id, "Fundación Semilla", 40);
         String path = "/api/contributions/" + contribution;
         Map<String, Object> nothing = Map.of("data", Map.of());
-        for (String act : List.of(
-                "/api/contributions",
-                "/api/actors",
-                "/api/services")) {
+        for (String act : List.of("/api/contributions", "/api/actors", "/api/services")) {
             assertThat(client.post("secretary", act, nothing).status()).as(act).isEqualTo(403);
         }
         assertThat(client.post("secretary", path + "/withdraw", Map.of("grounds", "Cambió de prioridades"))
@@ -464,7 +470,9 @@ class ProjectMoneyTest extends ProjectJourney {
 
         assertThat(client.get("secretary", path).status()).isEqualTo(200);
         assertThat(client.get("secretary", "/api/actors").status()).isEqualTo(200);
-        assertThat(page("secretary", "/contributions/" + contribution)).contains("/receipts").doesNotContain("/withdraw");
+        assertThat(page("secretary", "/contributions/" + contribution))
+                .contains("/receipts")
+                .doesNotContain("/withdraw");
         assertThat(page("secretary", "/initiatives/" + initiative + "/funding")).doesNotContain("/funding/new");
         assertThat(page("secretary", "/actors")).doesNotContain("/actors/new", "/actors/imports", "/actors/duplicates");
     }

@@ -148,28 +148,38 @@ class SameFiguresTest {
     }
 
     /** Each reason of a status applies to the same record under its goal, and the report shows the API's rows. */
-    private void assertGoals(String reader, JsonNode portfolio, byte[] workbook, String pdf, String reports) throws IOException {
+    private void assertGoals(String reader, JsonNode portfolio, byte[] workbook, String pdf, String reports)
+            throws IOException {
         List<JsonNode> reasons = portfolio.findParents("url");
         JsonNode rows = get(reader, "/api/goals/progress").path("items");
         assertThat(rows).hasSize(5);
         for (JsonNode progress : rows) {
             JsonNode goal = progress.path("goal");
-            String label = goal.isNull() ? text("goal.unlinked") : goal.path("code").asString() + " · " + goal.path("title").asString();
+            String label = goal.isNull()
+                    ? text("goal.unlinked")
+                    : goal.path("code").asString() + " · " + goal.path("title").asString();
             Row row = row(workbook, "goal.progress", label);
             assertThat(row.getCellText(1))
-                    .isEqualTo(progress.path("work").isEmpty() ? text("goal.no-work") : level(progress.path("level").asString()));
-            assertThat(row.getCellAsNumber(4)).contains(progress.at("/projects/total").decimalValue());
+                    .isEqualTo(
+                            progress.path("work").isEmpty()
+                                    ? text("goal.no-work")
+                                    : level(progress.path("level").asString()));
+            assertThat(row.getCellAsNumber(4))
+                    .contains(progress.at("/projects/total").decimalValue());
             assertThat(reports).contains(label);
             for (JsonNode record : progress.path("work")) {
                 assertThat(pdf).contains(label);
                 reasons.stream()
                         .filter(it -> it.path("url").equals(record.path("url")))
-                        .forEach(it -> assertThat(Level.valueOf(record.path("level").asString()))
-                                .isGreaterThanOrEqualTo(Level.valueOf(it.path("level").asString())));
+                        .forEach(it -> assertThat(
+                                        Level.valueOf(record.path("level").asString()))
+                                .isGreaterThanOrEqualTo(
+                                        Level.valueOf(it.path("level").asString())));
             }
         }
         assertThat(rows.findParents("kind"))
-                .anyMatch(it -> it.path("kind").asString().equals("ACTION") && it.path("level").asString().equals("OFF_TRACK"));
+                .anyMatch(it -> it.path("kind").asString().equals("ACTION")
+                        && it.path("level").asString().equals("OFF_TRACK"));
     }
 
     /** Without a need there is no gap to show. */

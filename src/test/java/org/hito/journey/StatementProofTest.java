@@ -63,7 +63,8 @@ class StatementProofTest extends ProjectJourney {
             database.sql(change).params(7_351, id(own)).update();
         }
 
-        assertVerdict(download("auditor", path + "?to=" + LocalDate.parse(today()).minusDays(5)), 0, "Everything fits");
+        assertVerdict(
+                download("auditor", path + "?to=" + LocalDate.parse(today()).minusDays(5)), 0, "Everything fits");
         for (String outsider : List.of("council1", "admin")) {
             Answer.of(pages, 404, get(path).with(as.person(outsider)));
         }
@@ -89,17 +90,43 @@ class StatementProofTest extends ProjectJourney {
 
     /** Records a pledge, its receipt and one expense. */
     private JsonNode fund(String project, String funder, int amount, String receipt) {
-        JsonNode pledge = post("/api/contributions", Map.of("initiative", initiative, "project", project, "contributor", funder, "source", "PRIVATE", "form", "CASH", "currency", "COP", "due", today(), "purpose", "Ensayos", "amount", amount))
+        JsonNode pledge = post(
+                        "/api/contributions",
+                        Map.of(
+                                "initiative",
+                                initiative,
+                                "project",
+                                project,
+                                "contributor",
+                                funder,
+                                "source",
+                                "PRIVATE",
+                                "form",
+                                "CASH",
+                                "currency",
+                                "COP",
+                                "due",
+                                today(),
+                                "purpose",
+                                "Ensayos",
+                                "amount",
+                                amount))
                 .must(201)
                 .body();
         String path = "/api/contributions/" + id(pledge);
-        post(path + "/receipts", Map.of("day", today(), "amount", amount, "concept", "Giro", "evidence", List.of(receipt))).must(200);
-        post(path + "/spendings", Map.of("day", today(), "amount", 100, "concept", "Estudio de " + funder)).must(200);
+        post(
+                        path + "/receipts",
+                        Map.of("day", today(), "amount", amount, "concept", "Giro", "evidence", List.of(receipt)))
+                .must(200);
+        post(path + "/spendings", Map.of("day", today(), "amount", 100, "concept", "Estudio de " + funder))
+                .must(200);
         return pledge;
     }
 
     private String upload() {
-        return id(client.upload("secretary", initiative, "giro.pdf", ApiClient.PDF).must(201).body());
+        return id(client.upload("secretary", initiative, "giro.pdf", ApiClient.PDF)
+                .must(201)
+                .body());
     }
 
     private static String id(JsonNode record) {

@@ -34,14 +34,16 @@ import tools.jackson.databind.node.ObjectNode;
         optionalBody = true,
         errors = CommandRoute.Errors.ALL,
         notice = "todo.added")
-public class AddGapTodo implements InputCommand<AddGapTodo.Subject, AddGapTodo.GapTodoInput, Todo>, SubjectLoader<AddGapTodo.Subject> {
+public class AddGapTodo
+        implements InputCommand<AddGapTodo.Subject, AddGapTodo.GapTodoInput, Todo>, SubjectLoader<AddGapTodo.Subject> {
 
     public static final int DAYS_TO_DO = 30;
 
     public record Subject(Initiative initiative, Questionnaire questionnaire, Questionnaire.Item item) {}
 
     /** By default, the to-do goes to the current user and is due in {@link #DAYS_TO_DO} days. */
-    public record GapTodoInput(@Schema(format = "uuid") @Nullable String assignee, @Schema(format = "date") @Nullable String due) {}
+    public record GapTodoInput(
+            @Schema(format = "uuid") @Nullable String assignee, @Schema(format = "date") @Nullable String due) {}
 
     private final Assessor assessor;
     private final Gaps gaps;
@@ -53,7 +55,16 @@ public class AddGapTodo implements InputCommand<AddGapTodo.Subject, AddGapTodo.G
     private final CurrentActor actor;
     private final CommunityCalendar calendar;
 
-    AddGapTodo(Assessor assessor, Gaps gaps, AddTodo addTodo, FormCommands forms, InitiativeLocks locks, AnswerTexts texts, Trail trail, CurrentActor actor, CommunityCalendar calendar) {
+    AddGapTodo(
+            Assessor assessor,
+            Gaps gaps,
+            AddTodo addTodo,
+            FormCommands forms,
+            InitiativeLocks locks,
+            AnswerTexts texts,
+            Trail trail,
+            CurrentActor actor,
+            CommunityCalendar calendar) {
         this.assessor = assessor;
         this.gaps = gaps;
         this.addTodo = addTodo;
@@ -68,7 +79,10 @@ public class AddGapTodo implements InputCommand<AddGapTodo.Subject, AddGapTodo.G
     @Override
     public Subject find(Target target) {
         Assessor.Selection selection = assessor.select(target.text("id"), target.text("scheme"));
-        return new Subject(selection.initiative(), selection.questionnaire(), selection.questionnaire().item(target.text("item")));
+        return new Subject(
+                selection.initiative(),
+                selection.questionnaire(),
+                selection.questionnaire().item(target.text("item")));
     }
 
     @Override
@@ -80,25 +94,36 @@ public class AddGapTodo implements InputCommand<AddGapTodo.Subject, AddGapTodo.G
 
     @Override
     public String page(Subject it) {
-        return "/initiatives/%s/assessments/%s/items/%s".formatted(it.initiative.id(), it.questionnaire.id(), it.item.id());
+        return "/initiatives/%s/assessments/%s/items/%s"
+                .formatted(it.initiative.id(), it.questionnaire.id(), it.item.id());
     }
 
     @Override
     public Permission permission(Subject it) {
-        AssessmentItem.GapTodo existing = gaps.todosByItem(it.initiative.id(), it.questionnaire.id()).get(it.item.id());
+        AssessmentItem.GapTodo existing =
+                gaps.todosByItem(it.initiative.id(), it.questionnaire.id()).get(it.item.id());
         return addTodo.permission(it.initiative)
                 .unless(existing != null && !existing.done(), () -> StateMoved.slip("problem.assessment-todo-exists"));
     }
 
     @Override
     public Todo execute(Subject it, GapTodoInput input, InputCheck check) {
-        LocalDate due = Objects.requireNonNullElse(check.optionalDay("due", input.due()), calendar.today().plusDays(DAYS_TO_DO));
+        LocalDate due = Objects.requireNonNullElse(
+                check.optionalDay("due", input.due()), calendar.today().plusDays(DAYS_TO_DO));
         check.validate();
         ObjectNode form = JsonNodeFactory.instance
                 .objectNode()
                 .put("title", it.item.title().translated())
-                .put("details", texts.text("assessment.todo.details", it.questionnaire.title().translated(), it.item.description().translated()))
-                .put("assignee", Objects.requireNonNullElse(input.assignee(), actor.person().toString()))
+                .put(
+                        "details",
+                        texts.text(
+                                "assessment.todo.details",
+                                it.questionnaire.title().translated(),
+                                it.item.description().translated()))
+                .put(
+                        "assignee",
+                        Objects.requireNonNullElse(
+                                input.assignee(), actor.person().toString()))
                 .put("due", due.toString());
         Todo todo = forms.submit(AddTodo.class, it.initiative.id(), form);
         Gaps.Gap gap = new Gaps.Gap(UUID.randomUUID(), it.questionnaire.id(), it.item.id(), todo);

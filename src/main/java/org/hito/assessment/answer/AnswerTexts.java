@@ -66,7 +66,8 @@ class AnswerTexts {
 
     String calculation(RowQuery query) {
         SourceTable table = query.table();
-        StringJoiner parts = new StringJoiner(" ").add(text("assessment.calculation.table", text("table." + table.name())));
+        StringJoiner parts =
+                new StringJoiner(" ").add(text("assessment.calculation.table", text("table." + table.name())));
         if (!query.where().isEmpty()) {
             parts.add(text("assessment.calculation.where", filters(query.where(), table)));
         }
@@ -77,14 +78,17 @@ class AnswerTexts {
             parts.add(text("ItemMeasure." + query.measure()));
         }
         if (query.column() != null) {
-            parts.add(text("assessment.calculation.column", table.column(query.column()).description()));
+            parts.add(text(
+                    "assessment.calculation.column",
+                    table.column(query.column()).description()));
         }
         return parts.toString();
     }
 
     /** The item's links, and then its records. */
     Stream<Evidence> evidence(UUID initiative, Questionnaire.Item item, RowQuery.Result result) {
-        Stream<Evidence> links = item.links().stream().map(it -> new Evidence(text(it.label()), it.path(initiative), null));
+        Stream<Evidence> links =
+                item.links().stream().map(it -> new Evidence(text(it.label()), it.path(initiative), null));
         RowQuery query = item.query();
         if (query == null) {
             return links;
@@ -93,19 +97,26 @@ class AnswerTexts {
         return Stream.concat(links, IntStream.range(0, result.cited().size()).mapToObj(index -> {
             CitedRow row = result.cited().get(index);
             String label = label(row, columns, query);
-            return new Evidence(index < result.counted() ? label : text("assessment.not-counted", label), row.path(), row.id());
+            return new Evidence(
+                    index < result.counted() ? label : text("assessment.not-counted", label), row.path(), row.id());
         }));
     }
 
     /** The first columns of a table name its records. They are followed by those that explain the result. */
     private static List<Column> shownColumns(RowQuery query) {
         SourceTable table = query.table();
-        Predicate<String> readable = it -> !table.has(it + "Name") && table.column(it).type() != Type.BOOLEAN;
+        Predicate<String> readable =
+                it -> !table.has(it + "Name") && table.column(it).type() != Type.BOOLEAN;
         Stream<String> naming = table.columns().keySet().stream()
                 .filter(readable.and(it -> !NOT_NAMING.contains(it)))
                 .limit(NAMING_COLUMNS);
-        Stream<String> dates = query.where().stream().map(RowFilter::column).filter(it -> table.column(it).isDate());
-        return Stream.of(naming, query.matching().stream().map(RowFilter::column), Stream.ofNullable(query.column()), dates)
+        Stream<String> dates = query.where().stream().map(RowFilter::column).filter(it -> table.column(it)
+                .isDate());
+        return Stream.of(
+                        naming,
+                        query.matching().stream().map(RowFilter::column),
+                        Stream.ofNullable(query.column()),
+                        dates)
                 .flatMap(it -> it)
                 .filter(readable)
                 .distinct()
@@ -114,7 +125,8 @@ class AnswerTexts {
     }
 
     private String label(CitedRow row, List<Column> columns, RowQuery query) {
-        StringJoiner label = new StringJoiner(" · ").setEmptyValue(text("table." + query.table().name()));
+        StringJoiner label = new StringJoiner(" · ")
+                .setEmptyValue(text("table." + query.table().name()));
         for (Column column : columns) {
             Object cell = row.get(column.name());
             if (cell instanceof Integer) {
@@ -130,7 +142,9 @@ class AnswerTexts {
         return filters.stream()
                 .map(filter -> {
                     Column column = table.column(filter.column());
-                    String operands = filter.operandsOn(moments.today()).map(it -> format(it, column)).collect(Collectors.joining(" / "));
+                    String operands = filter.operandsOn(moments.today())
+                            .map(it -> format(it, column))
+                            .collect(Collectors.joining(" / "));
                     return text("assessment.filter." + filter.operator(), column.description(), operands);
                 })
                 .collect(Collectors.joining("; "));

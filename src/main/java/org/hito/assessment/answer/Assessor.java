@@ -44,7 +44,14 @@ public class Assessor {
     private final AnswerTexts texts;
     private final CommunityCalendar calendar;
 
-    Assessor(Questionnaires questionnaires, InitiativeAccess access, LiveTables tables, TableReader reader, Gaps gaps, AnswerTexts texts, CommunityCalendar calendar) {
+    Assessor(
+            Questionnaires questionnaires,
+            InitiativeAccess access,
+            LiveTables tables,
+            TableReader reader,
+            Gaps gaps,
+            AnswerTexts texts,
+            CommunityCalendar calendar) {
         this.questionnaires = questionnaires;
         this.access = access;
         this.tables = tables;
@@ -103,13 +110,18 @@ public class Assessor {
         Map<String, GapTodo> todos = gaps.todosByItem(initiative, questionnaire.id());
         Map<String, AssessmentItem> answers = new HashMap<>();
         selection.items.stream()
-                .collect(Collectors.groupingBy(it -> Optional.ofNullable(it.query()).map(query -> query.table().name())))
+                .collect(Collectors.groupingBy(it -> Optional.ofNullable(it.query())
+                        .map(query -> query.table().name())))
                 .forEach((name, items) -> {
                     TableRows table = name.map(it -> read(it, initiative)).orElse(new TableRows(List.of(), null));
                     for (Item item : items) {
-                        RowQuery.Result result = item.query() == null ? RowQuery.Result.EMPTY : item.query().run(table.rows, today);
+                        RowQuery.Result result = item.query() == null
+                                ? RowQuery.Result.EMPTY
+                                : item.query().run(table.rows, today);
                         onCited.accept(item, result.cited());
-                        List<Evidence> evidence = texts.evidence(initiative, item, result).limit(maxEvidence).toList();
+                        List<Evidence> evidence = texts.evidence(initiative, item, result)
+                                .limit(maxEvidence)
+                                .toList();
                         answers.put(item.id(), describe(item, result, table.problem, evidence, todos.get(item.id())));
                     }
                 });
@@ -130,7 +142,12 @@ public class Assessor {
                 .orElseGet(() -> new TableRows(List.of(), texts.text("assessment.warning.hidden")));
     }
 
-    private AssessmentItem describe(Item item, RowQuery.Result result, @Nullable String problem, List<Evidence> evidence, @Nullable GapTodo todo) {
+    private AssessmentItem describe(
+            Item item,
+            RowQuery.Result result,
+            @Nullable String problem,
+            List<Evidence> evidence,
+            @Nullable GapTodo todo) {
         RowQuery query = item.query();
         return new AssessmentItem(
                 item.id(),
@@ -143,7 +160,9 @@ public class Assessor {
                 query == null || item.threshold() == null ? null : texts.threshold(item.threshold(), query),
                 problem == null ? state(item, result) : State.NEEDS_JUDGEMENT,
                 query == null ? "" : texts.calculation(query),
-                result.cited().stream().anyMatch(CitedRow::differsFromAuditLog) ? texts.text("assessment.warning.changed") : problem,
+                result.cited().stream().anyMatch(CitedRow::differsFromAuditLog)
+                        ? texts.text("assessment.warning.changed")
+                        : problem,
                 item.links().size() + result.cited().size(),
                 evidence,
                 todo);

@@ -54,7 +54,16 @@ public class EvidenceFolder {
     private final CommunityCalendar calendar;
     private final PublicUrl publicUrl;
 
-    EvidenceFolder(Assessor assessor, Questionnaires questionnaires, TableCatalogue catalogue, Documents documents, ReadDocument reader, AnswerTexts texts, ITemplateEngine templates, CommunityCalendar calendar, PublicUrl publicUrl) {
+    EvidenceFolder(
+            Assessor assessor,
+            Questionnaires questionnaires,
+            TableCatalogue catalogue,
+            Documents documents,
+            ReadDocument reader,
+            AnswerTexts texts,
+            ITemplateEngine templates,
+            CommunityCalendar calendar,
+            PublicUrl publicUrl) {
         this.assessor = assessor;
         this.questionnaires = questionnaires;
         this.catalogue = catalogue;
@@ -80,12 +89,23 @@ public class EvidenceFolder {
             }
         });
         Map<String, Object> model = Map.of(
-                "assessment", assessment, "initiative", selection.initiative().name(), "files", files, "site", publicUrl.of(""));
-        putText(zip, "index.html", templates.process("assessment/index-paper", new Context(LocaleContextHolder.getLocale(), model)));
+                "assessment",
+                assessment,
+                "initiative",
+                selection.initiative().name(),
+                "files",
+                files,
+                "site",
+                publicUrl.of(""));
+        putText(
+                zip,
+                "index.html",
+                templates.process("assessment/index-paper", new Context(LocaleContextHolder.getLocale(), model)));
         zip.close();
     }
 
-    private List<ListedFile> putItem(ZipOutputStream zip, Assessor.Selection selection, Questionnaire.Item item, List<CitedRow> cited)
+    private List<ListedFile> putItem(
+            ZipOutputStream zip, Assessor.Selection selection, Questionnaire.Item item, List<CitedRow> cited)
             throws IOException {
         if (item.query() == null || cited.isEmpty()) {
             return List.of();
@@ -93,7 +113,11 @@ public class EvidenceFolder {
         String folder = "%02d-%s/".formatted(selection.questionnaire().items().indexOf(item) + 1, item.id());
         TableDescription table = catalogue.get(item.query().table().name());
         List<ListedFile> files = new ArrayList<>(List.of(begin(zip, folder, table.name() + ".xlsx")));
-        new TableFile(table, calendar.zone(), after -> new PageOf<>(cited.stream().map(CitedRow::values).toList(), null))
+        new TableFile(
+                        table,
+                        calendar.zone(),
+                        after -> new PageOf<>(
+                                cited.stream().map(CitedRow::values).toList(), null))
                 .writeXlsx(StreamUtils.nonClosing(zip));
         List<String> ids = cited.stream()
                 .flatMap(it -> DOCUMENT_ID.matcher(it.files()).results())
@@ -107,7 +131,8 @@ public class EvidenceFolder {
     }
 
     /** @param number keeps files of the same name apart */
-    private ListedFile putDocument(ZipOutputStream zip, String folder, int number, DocumentView document) throws IOException {
+    private ListedFile putDocument(ZipOutputStream zip, String folder, int number, DocumentView document)
+            throws IOException {
         if (!reader.mayRead(document)) {
             return new ListedFile(texts.text("assessment.folder.hidden"), null);
         }

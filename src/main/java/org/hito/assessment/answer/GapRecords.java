@@ -13,7 +13,8 @@ class GapRecords implements RecordDeclaration {
 
     static final String ASSIGNED = "assessment.gap-assigned";
 
-    static final RecordType<Gap> TYPE = RecordType.<Gap>simple("assessment-gap", "assessment_gap", it -> it.todo().initiative())
+    static final RecordType<Gap> TYPE = RecordType.<Gap>simple(
+                    "assessment-gap", "assessment_gap", it -> it.todo().initiative())
             .readableBy(ReadRule.TEAM)
             .listedOn("/initiatives/{id}/assessments")
             .notSearchable("The search finds its to-do, which names the item and the questionnaire")

@@ -29,7 +29,9 @@ final class QueryParser {
         requireFor(item, "table", "where", "measure");
         requireFor(item, "measure", "matching", "column", "threshold");
         Value table = item.get("table");
-        ItemMeasure measure = item.get("measure").isPresent() ? item.get("measure").oneOf(ItemMeasure.values()).orElse(null) : null;
+        ItemMeasure measure = item.get("measure").isPresent()
+                ? item.get("measure").oneOf(ItemMeasure.values()).orElse(null)
+                : null;
         return table.isPresent()
                 ? table.oneOf(tables.keySet()).map(tables::get).map(it -> query(item, it, measure))
                 : Optional.empty();
@@ -37,7 +39,10 @@ final class QueryParser {
 
     private static void requireFor(Value item, String needed, String... dependents) {
         if (!item.get(needed).isPresent()) {
-            Stream.of(dependents).map(item::get).filter(Value::isPresent).forEach(it -> it.reject("required", "needs", needed));
+            Stream.of(dependents)
+                    .map(item::get)
+                    .filter(Value::isPresent)
+                    .forEach(it -> it.reject("required", "needs", needed));
         }
     }
 
@@ -83,20 +88,30 @@ final class QueryParser {
             }
             boolean ordered = column.type() != Type.TEXT && column.type() != Type.BOOLEAN;
             for (String operator : condition.keys(ordered ? List.of("min", "max", "not") : List.of("not"))) {
-                filters.add(filter(column, Operator.valueOf(operator.toUpperCase(Locale.ROOT)), condition.get(operator)));
+                filters.add(
+                        filter(column, Operator.valueOf(operator.toUpperCase(Locale.ROOT)), condition.get(operator)));
             }
         }
         return List.copyOf(filters);
     }
 
     private static RowFilter filter(Column column, Operator operator, Value value) {
-        List<Value> operands = operator == Operator.IS || operator == Operator.NOT ? value.list(MAX_OPERANDS) : List.of(value);
-        return new RowFilter(column.name(), operator, operands.stream().<Object>flatMap(it -> operand(column, it).stream()).toList());
+        List<Value> operands =
+                operator == Operator.IS || operator == Operator.NOT ? value.list(MAX_OPERANDS) : List.of(value);
+        return new RowFilter(
+                column.name(),
+                operator,
+                operands.stream()
+                        .<Object>flatMap(it -> operand(column, it).stream())
+                        .toList());
     }
 
     private static Optional<?> operand(Column column, Value value) {
         return switch (column.type()) {
-            case TEXT -> column.codes().isEmpty() ? value.text() : value.oneOf(column.codes().keySet());
+            case TEXT ->
+                column.codes().isEmpty()
+                        ? value.text()
+                        : value.oneOf(column.codes().keySet());
             case INTEGER, DECIMAL -> value.number();
             case BOOLEAN -> value.oneOf(List.of("true", "false")).map(Boolean::valueOf);
             case DATE, DATETIME -> value.text().flatMap(it -> date(it, value));

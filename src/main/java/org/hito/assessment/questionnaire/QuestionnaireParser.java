@@ -22,12 +22,23 @@ final class QuestionnaireParser {
     private static final int MAX_DESCRIPTION = 1_500;
     private static final Text NO_TEXT = new Text("", "");
     private static final List<String> ITEM_KEYS = List.of(
-            "id", "section", "title", "description", "table", "where", "matching", "measure", "column", "threshold", "links");
+            "id",
+            "section",
+            "title",
+            "description",
+            "table",
+            "where",
+            "matching",
+            "measure",
+            "column",
+            "threshold",
+            "links");
 
     private QuestionnaireParser() {}
 
     /** @param reserved the ids that the file may not have */
-    static Questionnaire parse(String source, Map<String, SourceTable> tables, Set<String> reserved, MessageSource texts) {
+    static Questionnaire parse(
+            String source, Map<String, SourceTable> tables, Set<String> reserved, MessageSource texts) {
         YamlFile file = new YamlFile(texts);
         Value root = file.parse(source);
         root.keys(List.of("id", "title", "description", "items"));
@@ -86,7 +97,9 @@ final class QuestionnaireParser {
     private static List<LinkedPage> links(Value value) {
         LinkedPage[] pages = LinkedPage.values();
         return value.isPresent()
-                ? value.list(pages.length).stream().flatMap(it -> it.oneOf(pages).stream()).toList()
+                ? value.list(pages.length).stream()
+                        .flatMap(it -> it.oneOf(pages).stream())
+                        .toList()
                 : List.of();
     }
 
@@ -100,7 +113,8 @@ final class QuestionnaireParser {
             return value.text(max).map(it -> new Text(it, it)).orElse(NO_TEXT);
         }
         Map<String, String> given = value.keys(List.of("es", "en")).stream()
-                .collect(Collectors.toMap(it -> it, it -> value.get(it).text(max).orElse("")));
+                .collect(
+                        Collectors.toMap(it -> it, it -> value.get(it).text(max).orElse("")));
         String spanish = given.getOrDefault("es", given.getOrDefault("en", ""));
         return new Text(spanish, given.getOrDefault("en", spanish));
     }

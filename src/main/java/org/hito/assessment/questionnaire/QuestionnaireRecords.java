@@ -46,7 +46,11 @@ class QuestionnaireRecords implements RecordDeclaration {
                 NAME,
                 Set.of(LOADED, WITHDRAWN),
                 List.of("questionnaireId"),
-                List.of("questionnaireTitle", "questionnaireEnglishTitle", "questionnaireHash", "questionnaireWithdrawn"),
+                List.of(
+                        "questionnaireTitle",
+                        "questionnaireEnglishTitle",
+                        "questionnaireHash",
+                        "questionnaireWithdrawn"),
                 Comparison.Match.LAST,
                 rows.of(Questionnaires.PAGE + "#{id}", "id", "SELECT id, " + FIELDS + " FROM assessment_questionnaire"),
                 Comparison.Reading::unlessErased));

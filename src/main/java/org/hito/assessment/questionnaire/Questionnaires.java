@@ -64,7 +64,8 @@ public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
     }
 
     public List<QuestionnaireSummary> all() {
-        QuestionnaireSummary builtIn = new QuestionnaireSummary(BUILT_IN, get(BUILT_IN).title().translated(), true);
+        QuestionnaireSummary builtIn =
+                new QuestionnaireSummary(BUILT_IN, get(BUILT_IN).title().translated(), true);
         return Stream.concat(Stream.of(builtIn), loaded().stream()).toList();
     }
 
@@ -72,7 +73,8 @@ public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
         if (scheme.equals(EXAMPLE)) {
             throw new NotFound(NOT_FOUND);
         }
-        return parsedBySource.computeIfAbsent(source(scheme), it -> QuestionnaireParser.parse(it, tables.byName(), Set.of(), texts));
+        return parsedBySource.computeIfAbsent(
+                source(scheme), it -> QuestionnaireParser.parse(it, tables.byName(), Set.of(), texts));
     }
 
     /** The text of a questionnaire's file, or of the example. */
@@ -123,7 +125,10 @@ public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
     }
 
     void withdraw(String scheme) {
-        change(QuestionnaireRecords.WITHDRAWN, "UPDATE assessment_questionnaire SET withdrawn = true WHERE scheme = ?", scheme);
+        change(
+                QuestionnaireRecords.WITHDRAWN,
+                "UPDATE assessment_questionnaire SET withdrawn = true WHERE scheme = ?",
+                scheme);
     }
 
     @Override
@@ -146,15 +151,20 @@ public class Questionnaires implements SubjectLoader<QuestionnaireSummary> {
     }
 
     private List<QuestionnaireSummary> loaded() {
-        return jdbc.sql("SELECT scheme, title, title_en FROM assessment_questionnaire WHERE NOT withdrawn ORDER BY title, scheme")
+        return jdbc.sql(
+                        "SELECT scheme, title, title_en FROM assessment_questionnaire WHERE NOT withdrawn ORDER BY title, scheme")
                 .query((row, n) -> new QuestionnaireSummary(
-                        row.getString(1), new Questionnaire.Text(row.getString(2), row.getString(3)).translated(), false))
+                        row.getString(1),
+                        new Questionnaire.Text(row.getString(2), row.getString(3)).translated(),
+                        false))
                 .list();
     }
 
     private void change(String event, String sql, Object... values) {
-        Map<String, @Nullable Object> fields =
-                jdbc.sql(sql + " RETURNING " + QuestionnaireRecords.FIELDS).params(values).query().singleRow();
+        Map<String, @Nullable Object> fields = jdbc.sql(sql + " RETURNING " + QuestionnaireRecords.FIELDS)
+                .params(values)
+                .query()
+                .singleRow();
         trail.record(new TrailEntry(AuditStream.SYSTEM, event, fields, null, Map.of()));
     }
 

@@ -47,7 +47,8 @@ public record RowQuery(
                 .sorted(table.newestFirst())
                 .forEachOrdered(it -> (passes(it, matching, now) ? counted : others).add(it));
         List<CitedRow> cited = Stream.concat(counted.stream(), others.stream()).toList();
-        return new Result(cited, counted.size(), cited.isEmpty() || measure == null ? null : value(measure, counted, cited, now));
+        return new Result(
+                cited, counted.size(), cited.isEmpty() || measure == null ? null : value(measure, counted, cited, now));
     }
 
     /** Whether the measure calculates with amounts of money. */
@@ -68,30 +69,34 @@ public record RowQuery(
                 .findFirst();
     }
 
-    private @Nullable BigDecimal value(ItemMeasure kind, List<CitedRow> counted, List<CitedRow> cited, ZonedDateTime now) {
+    private @Nullable BigDecimal value(
+            ItemMeasure kind, List<CitedRow> counted, List<CitedRow> cited, ZonedDateTime now) {
         BigDecimal count = BigDecimal.valueOf(counted.size());
         return switch (kind) {
             case COUNT -> count;
-            case DISTINCT -> BigDecimal.valueOf(cells(counted, now)
-                    .map(it -> SearchWords.whole(it.toString()))
-                    .distinct()
-                    .count());
+            case DISTINCT ->
+                BigDecimal.valueOf(cells(counted, now)
+                        .map(it -> SearchWords.whole(it.toString()))
+                        .distinct()
+                        .count());
             case SUM -> sum(counted, now);
             case AVERAGE -> divide(sum(counted, now), count);
             case SHARE -> divide(sum(counted, now).movePointRight(2), sum(cited, now));
             case LATEST -> counted.isEmpty() ? null : sum(counted.subList(0, 1), now);
-            case YEARS -> divide(
-                    BigDecimal.valueOf(cells(counted, now)
-                            .mapToLong(it -> ChronoUnit.MONTHS.between((LocalDate) it, now.toLocalDate()))
-                            .sum()),
-                    count.multiply(MONTHS_PER_YEAR));
+            case YEARS ->
+                divide(
+                        BigDecimal.valueOf(cells(counted, now)
+                                .mapToLong(it -> ChronoUnit.MONTHS.between((LocalDate) it, now.toLocalDate()))
+                                .sum()),
+                        count.multiply(MONTHS_PER_YEAR));
         };
     }
 
     /** Without a column, each row counts as one. */
     private Stream<Object> cells(List<CitedRow> rows, ZonedDateTime now) {
         String measured = column;
-        return rows.stream().map(it -> measured == null ? BigDecimal.ONE : Objects.requireNonNull(cell(it, measured, now)));
+        return rows.stream()
+                .map(it -> measured == null ? BigDecimal.ONE : Objects.requireNonNull(cell(it, measured, now)));
     }
 
     private BigDecimal sum(List<CitedRow> rows, ZonedDateTime now) {

@@ -33,7 +33,10 @@ public record SourceTable(String name, Map<String, Column> columns) {
 
     /** The first date column. */
     public Optional<String> dateColumn() {
-        return columns.values().stream().filter(Column::isDate).map(Column::name).findFirst();
+        return columns.values().stream()
+                .filter(Column::isDate)
+                .map(Column::name)
+                .findFirst();
     }
 
     Comparator<CitedRow> newestFirst() {

@@ -36,8 +36,12 @@ public class SourceTables {
         Map<String, SourceTable.Column> columns = new LinkedHashMap<>();
         for (LiveColumn column : table.columns()) {
             if (!column.name().endsWith("Label")) {
-                Map<String, String> codes = table.codesOf(column.name()).map(it -> labels(it, texts)).orElse(Map.of());
-                columns.put(column.name(), new SourceTable.Column(column.name(), column.type(), column.description(), codes));
+                Map<String, String> codes = table.codesOf(column.name())
+                        .map(it -> labels(it, texts))
+                        .orElse(Map.of());
+                columns.put(
+                        column.name(),
+                        new SourceTable.Column(column.name(), column.type(), column.description(), codes));
             }
         }
         return new SourceTable(table.name(), columns);

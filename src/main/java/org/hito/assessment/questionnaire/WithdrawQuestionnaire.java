@@ -27,7 +27,8 @@ public class WithdrawQuestionnaire implements ButtonCommand<QuestionnaireSummary
 
     @Override
     public Permission permission(QuestionnaireSummary questionnaire) {
-        return questionnaires.changePermission()
+        return questionnaires
+                .changePermission()
                 .unless(questionnaire.builtIn(), () -> StateMoved.slip("problem.questionnaire-built-in"));
     }
 

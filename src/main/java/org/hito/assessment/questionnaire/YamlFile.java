@@ -65,7 +65,10 @@ final class YamlFile {
     }
 
     private InvalidQuestionnaire failure() {
-        return new InvalidQuestionnaire(errorsByLine.values().stream().flatMap(List::stream).limit(MAX_ERRORS).toList());
+        return new InvalidQuestionnaire(errorsByLine.values().stream()
+                .flatMap(List::stream)
+                .limit(MAX_ERRORS)
+                .toList());
     }
 
     /** A node, or the place of a missing one. A method that rejects the value returns an empty result. */
@@ -90,7 +93,12 @@ final class YamlFile {
         }
 
         Value get(String key) {
-            return child(key, tuples().filter(it -> keyOf(it).equals(key)).map(NodeTuple::getValueNode).findFirst().orElse(null));
+            return child(
+                    key,
+                    tuples().filter(it -> keyOf(it).equals(key))
+                            .map(NodeTuple::getValueNode)
+                            .findFirst()
+                            .orElse(null));
         }
 
         /** The same value, which errors call by another path. */
@@ -146,17 +154,21 @@ final class YamlFile {
 
         Optional<BigDecimal> number() {
             // In Spanish, 1.000 is a thousand. It is rejected rather than read as one.
-            return matching("-?(?![1-9]\\d{0,2}\\.\\d{3}$)\\d{1,18}(\\.\\d{1,6})?", "number").map(BigDecimal::new);
+            return matching("-?(?![1-9]\\d{0,2}\\.\\d{3}$)\\d{1,18}(\\.\\d{1,6})?", "number")
+                    .map(BigDecimal::new);
         }
 
         Optional<String> oneOf(Collection<String> allowed) {
-            return text().flatMap(it ->
-                    allowed.contains(it) ? Optional.of(it) : reject("option", "unknown", it, String.join(", ", allowed)));
+            return text().flatMap(it -> allowed.contains(it)
+                    ? Optional.of(it)
+                    : reject("option", "unknown", it, String.join(", ", allowed)));
         }
 
         /** A constant, written in lower case. */
         <E extends Enum<E>> Optional<E> oneOf(E[] constants) {
-            List<String> names = Stream.of(constants).map(it -> it.name().toLowerCase(Locale.ROOT)).toList();
+            List<String> names = Stream.of(constants)
+                    .map(it -> it.name().toLowerCase(Locale.ROOT))
+                    .toList();
             return oneOf(names).map(it -> constants[names.indexOf(it)]);
         }
 
@@ -164,7 +176,8 @@ final class YamlFile {
             Locale locale = LocaleContextHolder.getLocale();
             String fix = texts.getMessage("questionnaire.error." + error, arguments, locale);
             String message = texts.getMessage("questionnaire.error", new Object[] {line + 1, fix}, locale);
-            errorsByLine.computeIfAbsent(line, it -> new ArrayList<>())
+            errorsByLine
+                    .computeIfAbsent(line, it -> new ArrayList<>())
                     .add(new InvalidData.Error(path.isEmpty() ? "file" : path, code, message));
             return Optional.empty();
         }

@@ -40,8 +40,12 @@ class AssessmentApi {
 
     @GetMapping("/api/initiatives/{id}/assessments")
     @Operation(summary = "List the questionnaires that an initiative can be assessed with")
-    PageOf<QuestionnaireSummary> all(@PathVariable String id, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
-        return PageOf.of(assessor.available(Ids.ofInitiative(id)), after, PageLimit.of(limit), QuestionnaireSummary::id);
+    PageOf<QuestionnaireSummary> all(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        return PageOf.of(
+                assessor.available(Ids.ofInitiative(id)), after, PageLimit.of(limit), QuestionnaireSummary::id);
     }
 
     @GetMapping("/api/initiatives/{id}/assessments/{scheme}")
@@ -53,17 +57,30 @@ class AssessmentApi {
     @GetMapping("/api/initiatives/{id}/assessments/{scheme}/items/{item}")
     @Operation(summary = "Answer one item of a questionnaire, with all its evidence")
     AssessmentItem item(@PathVariable String id, @PathVariable String scheme, @PathVariable String item) {
-        return assessor.answer(assessor.select(id, scheme).only(item), Integer.MAX_VALUE).items().get(0);
+        return assessor.answer(assessor.select(id, scheme).only(item), Integer.MAX_VALUE)
+                .items()
+                .get(0);
     }
 
-    @GetMapping({"/api/initiatives/{id}/assessments/{scheme}/evidence.zip", "/initiatives/{id}/assessments/{scheme}/evidence.zip"})
+    @GetMapping({
+        "/api/initiatives/{id}/assessments/{scheme}/evidence.zip",
+        "/initiatives/{id}/assessments/{scheme}/evidence.zip"
+    })
     @ExpensiveExport
     @Operation(summary = "Download the evidence folder of an assessment")
-    void evidence(@PathVariable String id, @PathVariable String scheme, HttpServletRequest request, HttpServletResponse response) throws IOException {
+    void evidence(
+            @PathVariable String id,
+            @PathVariable String scheme,
+            HttpServletRequest request,
+            HttpServletResponse response)
+            throws IOException {
         Assessor.Selection selection = assessor.select(id, scheme);
         log.exported(Paths.asked(request), "zip");
         response.setContentType("application/zip");
-        response.setHeader(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"%s-%s.zip\"".formatted(selection.initiative().reference(), scheme));
+        response.setHeader(
+                HttpHeaders.CONTENT_DISPOSITION,
+                "attachment; filename=\"%s-%s.zip\""
+                        .formatted(selection.initiative().reference(), scheme));
         folder.write(selection, response.getOutputStream());
     }
 }

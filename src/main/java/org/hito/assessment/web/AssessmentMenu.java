@@ -15,11 +15,13 @@ class AssessmentMenu {
 
     @Bean
     SectionPage assessmentsSectionPage() {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 75, "assessment.list", "/assessments").when(SectionPage.Reader::seesWork);
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 75, "assessment.list", "/assessments")
+                .when(SectionPage.Reader::seesWork);
     }
 
     @Bean
     MenuEntry questionnairesMenuEntry() {
-        return MenuEntry.of(MenuSection.ADMINISTRATION, 45, "questionnaire.list", Questionnaires.PAGE).onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
+        return MenuEntry.of(MenuSection.ADMINISTRATION, 45, "questionnaire.list", Questionnaires.PAGE)
+                .onlyFor(Role.ADMINISTRATOR, Role.AUDITOR);
     }
 }

@@ -31,7 +31,8 @@ class AssessmentPages implements LoggedReads {
     private final Colleagues colleagues;
     private final CurrentActor actor;
 
-    AssessmentPages(Assessor assessor, InitiativeFrames frames, Commands commands, Colleagues colleagues, CurrentActor actor) {
+    AssessmentPages(
+            Assessor assessor, InitiativeFrames frames, Commands commands, Colleagues colleagues, CurrentActor actor) {
         this.assessor = assessor;
         this.frames = frames;
         this.commands = commands;
@@ -73,7 +74,10 @@ class AssessmentPages implements LoggedReads {
         InitiativeAssessment assessment = assessor.answer(selection, maxEvidence);
         model.addAttribute("assessment", assessment);
         model.addAttribute("initiative", frames.of(selection.initiative()));
-        model.addAttribute("path", "/initiatives/%s/assessments/%s".formatted(selection.initiative().id(), assessment.scheme()));
+        model.addAttribute(
+                "path",
+                "/initiatives/%s/assessments/%s"
+                        .formatted(selection.initiative().id(), assessment.scheme()));
         model.addAttribute("mayAddTodo", commands.permits(AddTodo.class, selection.initiative()));
         return assessment;
     }

@@ -36,7 +36,9 @@ class QuestionnaireApi {
 
     @GetMapping("/api/questionnaires")
     @Operation(summary = "List the questionnaires")
-    PageOf<QuestionnaireSummary> all(@RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<QuestionnaireSummary> all(
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         questionnaires.requireReader();
         return PageOf.of(questionnaires.all(), after, PageLimit.of(limit), QuestionnaireSummary::id);
     }
@@ -46,7 +48,10 @@ class QuestionnaireApi {
     @ApiResponse(
             responseCode = "200",
             description = "The file, in UTF-8",
-            content = @Content(mediaType = MediaType.APPLICATION_YAML_VALUE, schema = @Schema(type = "string", format = "binary")))
+            content =
+                    @Content(
+                            mediaType = MediaType.APPLICATION_YAML_VALUE,
+                            schema = @Schema(type = "string", format = "binary")))
     ResponseEntity<byte[]> file(@PathVariable String scheme) {
         questionnaires.requireReader();
         byte[] content = questionnaires.source(scheme).getBytes(StandardCharsets.UTF_8);
@@ -62,6 +67,7 @@ class QuestionnaireApi {
     @Operation(summary = "Load a questionnaire from a YAML file, replacing any with the same id")
     ResponseEntity<QuestionnaireSummary> load(@RequestParam MultipartFile file) {
         QuestionnaireSummary loaded = questionnaires.load(file).questionnaire();
-        return ResponseEntity.created(URI.create("/api/questionnaires/" + loaded.id() + ".yaml")).body(loaded);
+        return ResponseEntity.created(URI.create("/api/questionnaires/" + loaded.id() + ".yaml"))
+                .body(loaded);
     }
 }

@@ -43,7 +43,9 @@ class QuestionnairePages {
     String all(Model model) {
         questionnaires.requireReader();
         model.addAttribute("questionnaires", questionnaires.all());
-        model.addAttribute("mayChange", PastMoment.read() == null && questionnaires.changePermission().isGranted());
+        model.addAttribute(
+                "mayChange",
+                PastMoment.read() == null && questionnaires.changePermission().isGranted());
         model.addAttribute("maxKilobytes", Questionnaires.MAX_KILOBYTES);
         model.addAttribute("maxItems", Questionnaires.MAX_ITEMS);
         return "assessment/questionnaires";
@@ -67,7 +69,9 @@ class QuestionnairePages {
                     .send(flash);
         } catch (InvalidQuestionnaire | TooLarge | StateMoved rejected) {
             response.setStatus(rejected.status().value());
-            model.addAttribute("rejection", texts.getMessage(rejected.messageKey(), rejected.args(), LocaleContextHolder.getLocale()));
+            model.addAttribute(
+                    "rejection",
+                    texts.getMessage(rejected.messageKey(), rejected.args(), LocaleContextHolder.getLocale()));
             model.addAllAttributes(rejected.members());
             return all(model);
         }

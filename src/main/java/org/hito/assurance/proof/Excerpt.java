@@ -34,8 +34,20 @@ public record Excerpt(
         Set<String> evidence) {
 
     Scope scope() {
-        SortedMap<AuditStream, Predicate<HistoryEntry>> streams = new TreeMap<>(Comparator.comparing(AuditStream::name));
+        SortedMap<AuditStream, Predicate<HistoryEntry>> streams =
+                new TreeMap<>(Comparator.comparing(AuditStream::name));
         initiatives.forEach(it -> streams.put(AuditStream.initiative(it), entries));
-        return new Scope(name, file, streams, it -> comparisons.contains(it.name()), records, evidence::contains, List.of(), round -> false, List.of(), List.of(), List.of());
+        return new Scope(
+                name,
+                file,
+                streams,
+                it -> comparisons.contains(it.name()),
+                records,
+                evidence::contains,
+                List.of(),
+                round -> false,
+                List.of(),
+                List.of(),
+                List.of());
     }
 }

@@ -10,17 +10,17 @@ import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
+import org.hito.audit.Difference;
 import org.hito.audit.EraseValues;
 import org.hito.audit.HashedEntries;
 import org.hito.audit.HeldRecords;
 import org.hito.audit.HeldValue;
 import org.hito.audit.HistoryEntry;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
-import org.jspecify.annotations.Nullable;
-import org.hito.audit.Difference;
 
 /** Finds the entries, records and papers of a proof, as of one moment: what others commit meanwhile is no difference. */
 @Component
@@ -92,7 +92,9 @@ class GatherProof {
                 AuditStream stream = new AuditStream(it.stream());
                 if (scope.records().test(it) && (it.seq() == 0 || chosen.has(stream, it.seq()))) {
                     held.add(it);
-                } else if (excerpt != null && it.differs() != null && scope.records().test(it)) {
+                } else if (excerpt != null
+                        && it.differs() != null
+                        && scope.records().test(it)) {
                     held.add(withoutValues(it));
                 }
             });

@@ -130,7 +130,10 @@ record AuditedFields<T>(@Nullable Function<T, AuditStream> stream, List<Field<T>
         List<String> compared =
                 columns.stream().filter(it -> !it.identifies).map(Field::name).toList();
         String query = "SELECT %s, %s FROM %s"
-                .formatted(type.hasInitiative() ? "id, initiative" : "id", columns.stream().map(Field::select).collect(Collectors.joining(", ")), type.table());
+                .formatted(
+                        type.hasInitiative() ? "id, initiative" : "id",
+                        columns.stream().map(Field::select).collect(Collectors.joining(", ")),
+                        type.table());
         return new Comparison(
                         type.name(),
                         Set.copyOf(type.eventNames()),

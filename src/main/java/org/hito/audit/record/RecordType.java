@@ -375,14 +375,16 @@ public final class RecordType<T> {
     String shownAt() {
         return ownPage()
                 .or(() -> first(InitiativeSection.class).map(InitiativeSection::path))
-.or(() -> first(Aspect.HostPage.class).map(Aspect.HostPage::path))
+                .or(() -> first(Aspect.HostPage.class).map(Aspect.HostPage::path))
                 .orElseThrow(
                         () -> new IllegalStateException("Record type " + name + " needs page(...) or listedOn(...)"));
     }
 
     /** The column with the id in the path of {@link #shownAt}. */
     String pageColumn() {
-        return ownPage().isPresent() ? "id" : first(Aspect.HostPage.class).map(Aspect.HostPage::column).orElse("initiative");
+        return ownPage().isPresent()
+                ? "id"
+                : first(Aspect.HostPage.class).map(Aspect.HostPage::column).orElse("initiative");
     }
 
     private Optional<String> ownPage() {

@@ -20,7 +20,9 @@ class DossierLiveTable implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(RecordType.withoutTable("dossier-form").readableBy(ReadRule.TEAM).liveTable(table()));
+        return List.of(RecordType.withoutTable("dossier-form")
+                .readableBy(ReadRule.TEAM)
+                .liveTable(table()));
     }
 
     private LiveTable table() {

@@ -14,7 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param goal null for the work that has no active goal
  * @param level the worst level of the work; NOT_APPLICABLE if there is none
  */
-public record GoalProgress(@Nullable Goal goal, Level level, WorkCount actions, WorkCount projects, WorkCount indicators, List<RecordStatus> work) {
+public record GoalProgress(
+        @Nullable Goal goal,
+        Level level,
+        WorkCount actions,
+        WorkCount projects,
+        WorkCount indicators,
+        List<RecordStatus> work) {
 
     /** @param achieved actions that are done, projects that are completed, or indicators that are on target */
     public record WorkCount(long achieved, long total) {}
@@ -22,7 +28,10 @@ public record GoalProgress(@Nullable Goal goal, Level level, WorkCount actions, 
     static GoalProgress of(@Nullable Goal goal, List<RecordStatus> work) {
         return new GoalProgress(
                 goal,
-                work.stream().map(RecordStatus::level).max(Comparator.naturalOrder()).orElse(Level.NOT_APPLICABLE),
+                work.stream()
+                        .map(RecordStatus::level)
+                        .max(Comparator.naturalOrder())
+                        .orElse(Level.NOT_APPLICABLE),
                 count(work, WorkKind.ACTION),
                 count(work, WorkKind.PROJECT),
                 count(work, WorkKind.INDICATOR),

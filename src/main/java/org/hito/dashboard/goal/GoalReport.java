@@ -48,12 +48,16 @@ public class GoalReport {
 
     /** The same for one page of the user's initiatives. */
     public PageOf<GoalProgress> page(@Nullable String after, int limit) {
-        return initiatives.page(InitiativeList.Filter.ALL, after, limit).map(InitiativeList.Row::id).with(this::of);
+        return initiatives
+                .page(InitiativeList.Filter.ALL, after, limit)
+                .map(InitiativeList.Row::id)
+                .with(this::of);
     }
 
     /** One row, for one page of the initiatives that contribute to the goal. The goal may be retired. */
     public PageOf<GoalProgress> page(Goal goal, @Nullable String after, int limit) {
-        return links.initiatives(goal, after, limit).with(ids -> group(List.of(goal), ids).subList(0, 1));
+        return links.initiatives(goal, after, limit)
+                .with(ids -> group(List.of(goal), ids).subList(0, 1));
     }
 
     private List<GoalProgress> group(List<Goal> shown, List<UUID> ids) {
@@ -65,7 +69,8 @@ public class GoalReport {
                 ReadOnce.clear();
             }
             List<RecordStatus> work = statuses.in(ids.subList(from, Math.min(from + PageLimit.MAX, ids.size())));
-            Map<UUID, List<Goal>> goalsOf = links.ofEach(work.stream().map(RecordStatus::id).toList());
+            Map<UUID, List<Goal>> goalsOf =
+                    links.ofEach(work.stream().map(RecordStatus::id).toList());
             for (RecordStatus record : work) {
                 List<List<RecordStatus>> groups = goalsOf.getOrDefault(record.id(), List.of()).stream()
                         .map(it -> byGoal.get(it.id()))

@@ -5,7 +5,18 @@ import java.util.Locale;
 
 /** The guide for one role. Its texts are {@code help.<slug>.<topic>.title} and {@code .steps}, with one step on each line. */
 public enum Guide {
-    DIRECTOR("start", "create", "operate", "goals", "projects", "firms", "report", "funders", "assess", "base", "migrate"),
+    DIRECTOR(
+            "start",
+            "create",
+            "operate",
+            "goals",
+            "projects",
+            "firms",
+            "report",
+            "funders",
+            "assess",
+            "base",
+            "migrate"),
     COUNCIL("vote", "recuse", "session", "follow"),
     SECRETARY("convene", "session", "minutes", "conditions", "money", "letters", "goals"),
     AUDITOR("verify", "trace", "proof", "finding"),

@@ -12,7 +12,14 @@ import org.springframework.stereotype.Component;
 class GoalRows {
 
     static final List<String> PROGRESS = List.of(
-            "goal.name", "status", "goal.actions", "goal.actions.achieved", "goal.projects", "goal.projects.achieved", "goal.indicators", "goal.indicators.achieved");
+            "goal.name",
+            "status",
+            "goal.actions",
+            "goal.actions.achieved",
+            "goal.projects",
+            "goal.projects.achieved",
+            "goal.indicators",
+            "goal.indicators.achieved");
     static final List<String> WORK = List.of("goal.record", "goal.kind", "initiative", "goal.state", "status");
 
     private final ReportText text;
@@ -22,22 +29,28 @@ class GoalRows {
     }
 
     String label(GoalProgress progress) {
-        return progress.goal() == null ? text.get("goal.unlinked") : progress.goal().label();
+        return progress.goal() == null
+                ? text.get("goal.unlinked")
+                : progress.goal().label();
     }
 
     List<List<Object>> progress(List<GoalProgress> goals) {
-        return rows(goals, it -> row(
-                label(it),
-                it.goal() != null && it.work().isEmpty() ? text.get("goal.no-work") : it.level(),
-                it.actions().total(),
-                it.actions().achieved(),
-                it.projects().total(),
-                it.projects().achieved(),
-                it.indicators().total(),
-                it.indicators().achieved()));
+        return rows(
+                goals,
+                it -> row(
+                        label(it),
+                        it.goal() != null && it.work().isEmpty() ? text.get("goal.no-work") : it.level(),
+                        it.actions().total(),
+                        it.actions().achieved(),
+                        it.projects().total(),
+                        it.projects().achieved(),
+                        it.indicators().total(),
+                        it.indicators().achieved()));
     }
 
     List<List<Object>> work(GoalProgress progress) {
-        return rows(progress.work(), it -> row(it.title(), text.get("WorkKind." + it.kind()), it.initiativeName(), it.state(), it.level()));
+        return rows(
+                progress.work(),
+                it -> row(it.title(), text.get("WorkKind." + it.kind()), it.initiativeName(), it.state(), it.level()));
     }
 }

@@ -73,7 +73,8 @@ public class ReportPaper {
     private final ReportProgress progress;
 
     ReportPaper(
-            ReportRows content, GoalRows goalRows,
+            ReportRows content,
+            GoalRows goalRows,
             ReportText text,
             PlanMoved planMoved,
             PdfPrinter printer,

@@ -151,7 +151,14 @@ class ReportRows {
     }
 
     private List<List<Object>> plan(RunningYear running) {
-        return rows(running.actions(), it -> row(it.name(), it.owner(), it.end(), it.progress(), text.get("report.action." + running.stateOf(it, calendar.today()))));
+        return rows(
+                running.actions(),
+                it -> row(
+                        it.name(),
+                        it.owner(),
+                        it.end(),
+                        it.progress(),
+                        text.get("report.action." + running.stateOf(it, calendar.today()))));
     }
 
     private List<Object> indicator(ReadIndicator read) {

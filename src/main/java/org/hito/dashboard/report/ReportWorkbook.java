@@ -53,9 +53,13 @@ public class ReportWorkbook {
 
     private void goalSheets(Workbook workbook, List<GoalProgress> goals) {
         sheet(workbook, "goal.progress", GoalRows.PROGRESS, goalRows.progress(goals));
-            sheet(workbook, "goal.work", prepend("goal.name", GoalRows.WORK), goals.stream()
-                    .flatMap(goal -> goalRows.work(goal).stream().map(it -> prepend(goalRows.label(goal), it)))
-                    .toList());
+        sheet(
+                workbook,
+                "goal.work",
+                prepend("goal.name", GoalRows.WORK),
+                goals.stream()
+                        .flatMap(goal -> goalRows.work(goal).stream().map(it -> prepend(goalRows.label(goal), it)))
+                        .toList());
     }
 
     private List<List<Object>> rows(ReportSection section, List<Chapter> chapters) {

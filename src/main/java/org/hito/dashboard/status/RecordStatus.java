@@ -11,4 +11,12 @@ import org.hito.operation.goal.WorkKind;
  * @param achieved whether the action is done, the project completed or the indicator on target
  */
 public record RecordStatus(
-        UUID id, WorkKind kind, String title, String url, UUID initiative, String initiativeName, Level level, String state, boolean achieved) {}
+        UUID id,
+        WorkKind kind,
+        String title,
+        String url,
+        UUID initiative,
+        String initiativeName,
+        Level level,
+        String state,
+        boolean achieved) {}

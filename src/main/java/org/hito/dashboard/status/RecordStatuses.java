@@ -48,7 +48,16 @@ public class RecordStatuses {
     private final CommunityCalendar calendar;
     private final Past past;
 
-    RecordStatuses(Initiatives initiatives, InitiativeAccess access, StatusFactsLoader loader, ProjectList projects, RoundAccess rounds, Decisions decisions, MessageSource messages, CommunityCalendar calendar, Past past) {
+    RecordStatuses(
+            Initiatives initiatives,
+            InitiativeAccess access,
+            StatusFactsLoader loader,
+            ProjectList projects,
+            RoundAccess rounds,
+            Decisions decisions,
+            MessageSource messages,
+            CommunityCalendar calendar,
+            Past past) {
         this.initiatives = initiatives;
         this.access = access;
         this.loader = loader;
@@ -72,18 +81,21 @@ public class RecordStatuses {
         if (sights.isEmpty()) {
             return List.of();
         }
-        Map<UUID, ClosedPapers> recusals = sights.containsValue(Sight.BODY) ? past.now(() -> rounds.papersClosed(sights.keySet())) : Map.of();
+        Map<UUID, ClosedPapers> recusals =
+                sights.containsValue(Sight.BODY) ? past.now(() -> rounds.papersClosed(sights.keySet())) : Map.of();
         Map<UUID, List<ProjectSummary>> projectsOf = readableProjects(sights.keySet());
         Thresholds thresholds = new Thresholds(decisions);
         List<RecordStatus> records = new ArrayList<>();
-        for (StatusFacts facts : loader.load(all.stream().filter(it -> sights.containsKey(it.id())).toList())) {
+        for (StatusFacts facts : loader.load(
+                all.stream().filter(it -> sights.containsKey(it.id())).toList())) {
             if (!facts.initiative().status().open()) {
                 continue;
             }
             UUID id = facts.initiative().id();
             Rater rater = new Rater(facts, thresholds);
             RunningYear year = facts.year();
-            boolean recused = sights.get(id) == Sight.BODY && recusals.getOrDefault(id, ClosedPapers.NONE).all();
+            boolean recused = sights.get(id) == Sight.BODY
+                    && recusals.getOrDefault(id, ClosedPapers.NONE).all();
             if (year != null && !recused) {
                 year.actions().forEach(it -> records.add(rater.action(year, it)));
             }
@@ -97,10 +109,13 @@ public class RecordStatuses {
     private Map<UUID, List<ProjectSummary>> readableProjects(Set<UUID> ids) {
         List<ProjectSummary> found = new ArrayList<>(projects.in(ids));
         if (PastMoment.read() != null) {
-            Set<UUID> readable = past.now(() -> projects.seen(found.stream().map(ProjectSummary::id).toList()));
+            Set<UUID> readable = past.now(
+                    () -> projects.seen(found.stream().map(ProjectSummary::id).toList()));
             found.removeIf(it -> !readable.contains(it.id()));
         }
-        return found.stream().filter(it -> it.status() != ProjectStatus.KILLED).collect(groupingBy(ProjectSummary::initiative));
+        return found.stream()
+                .filter(it -> it.status() != ProjectStatus.KILLED)
+                .collect(groupingBy(ProjectSummary::initiative));
     }
 
     /** Rates the records of one initiative. An alert belongs to the record that it links to. */
@@ -111,19 +126,37 @@ public class RecordStatuses {
 
         Rater(StatusFacts facts, Thresholds thresholds) {
             this.facts = facts;
-            this.levelsByUrl = AlertFinder.find(facts, calendar.today()).stream().collect(toMap(Alert::url, thresholds::rate, Level::worse));
+            this.levelsByUrl = AlertFinder.find(facts, calendar.today()).stream()
+                    .collect(toMap(Alert::url, thresholds::rate, Level::worse));
         }
 
         RecordStatus action(RunningYear year, YearAction action) {
-            String url = "/initiatives/%s/years/%s#action-%s".formatted(facts.initiative().id(), year.year().number(), action.id());
+            String url = "/initiatives/%s/years/%s#action-%s"
+                    .formatted(facts.initiative().id(), year.year().number(), action.id());
             String state = "report.action." + year.stateOf(action, calendar.today());
-            return status(action.id(), WorkKind.ACTION, action.name(), url, facts.applies(Dimension.PLAN), state, action.done());
+            return status(
+                    action.id(),
+                    WorkKind.ACTION,
+                    action.name(),
+                    url,
+                    facts.applies(Dimension.PLAN),
+                    state,
+                    action.done());
         }
 
         RecordStatus project(ProjectSummary project) {
-            String state = project.status() == ProjectStatus.ACTIVE ? "ProjectStage." + project.stage() : "ProjectStatus." + project.status();
+            String state = project.status() == ProjectStatus.ACTIVE
+                    ? "ProjectStage." + project.stage()
+                    : "ProjectStatus." + project.status();
             boolean completed = project.status() == ProjectStatus.CLOSED;
-            return status(project.id(), WorkKind.PROJECT, project.name(), "/projects/" + project.id(), true, state, completed);
+            return status(
+                    project.id(),
+                    WorkKind.PROJECT,
+                    project.name(),
+                    "/projects/" + project.id(),
+                    true,
+                    state,
+                    completed);
         }
 
         RecordStatus indicator(ReadIndicator read) {
@@ -131,10 +164,12 @@ public class RecordStatuses {
             boolean measured = read.reading() != Reading.NO_DATA;
             boolean onTarget = read.reading() == Reading.ON_COURSE;
             String state = "goal.reading." + read.reading();
-            return status(id, WorkKind.INDICATOR, read.indicator().name(), "/indicators/" + id, measured, state, onTarget);
+            return status(
+                    id, WorkKind.INDICATOR, read.indicator().name(), "/indicators/" + id, measured, state, onTarget);
         }
 
-        private RecordStatus status(UUID id, WorkKind kind, String title, String url, boolean rated, String stateKey, boolean achieved) {
+        private RecordStatus status(
+                UUID id, WorkKind kind, String title, String url, boolean rated, String stateKey, boolean achieved) {
             Initiative owner = facts.initiative();
             Level level = levelsByUrl.getOrDefault(url, rated ? Level.ON_TRACK : Level.NOT_APPLICABLE);
             String state = messages.getMessage(stateKey, null, LocaleContextHolder.getLocale());

@@ -52,7 +52,8 @@ class StatusFactsLoader {
     }
 
     List<StatusFacts> load(List<Initiative> initiatives) {
-        return ReadOnce.read(new Key(initiatives.stream().map(Initiative::id).sorted().toList()), () -> read(initiatives));
+        return ReadOnce.read(
+                new Key(initiatives.stream().map(Initiative::id).sorted().toList()), () -> read(initiatives));
     }
 
     private record Key(List<UUID> initiatives) {}

@@ -60,7 +60,8 @@ public class CorrectContact extends CorrectResult<AgreedContact, CorrectContactF
 
     @Override
     List<FieldError> wrong(Encounter encounter, AgreedContact before, CorrectContactForm form) {
-        return firms.withItself(encounter.initiative(), requireNonNull(form.firm()), "other", requireNonNull(form.other()));
+        return firms.withItself(
+                encounter.initiative(), requireNonNull(form.firm()), "other", requireNonNull(form.other()));
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.hito.firms.deal;
 
 import static java.util.Objects.requireNonNull;
 
-import tools.jackson.databind.node.JsonNodeFactory;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,7 @@ import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormPrefill;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Corrects or removes a sale. A sale that the firm reported itself has no buyer and no description. */
@@ -32,8 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 public class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
     private static final Map<String, String> BY_FIRM = Map.of("buyer", "=true", "what", "=true");
 
-    CorrectDeal(
-            Encounters encounters, EncounterChanges changes, EncounterFirms firms, DealTable table) {
+    CorrectDeal(Encounters encounters, EncounterChanges changes, EncounterFirms firms, DealTable table) {
         super(About.DEAL, CorrectDealForm.class, encounters, changes, firms, table);
     }
 
@@ -57,7 +56,8 @@ public class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
     }
 
     static ObjectNode formData(Deal it) {
-        return JsonNodeFactory.instance.objectNode()
+        return JsonNodeFactory.instance
+                .objectNode()
                 .put("seller", it.seller().id().toString())
                 .put("buyer", it.buyer() == null ? null : it.buyer().name())
                 .put("what", it.what())
@@ -75,14 +75,18 @@ public class CorrectDeal extends CorrectResult<Deal, CorrectDealForm> {
     List<FieldError> wrong(Encounter encounter, Deal before, CorrectDealForm form) {
         return before.byFirm()
                 ? List.of()
-                : firms.withItself(encounter.initiative(), requireNonNull(form.seller()), "buyer", requireNonNull(form.buyer()));
+                : firms.withItself(
+                        encounter.initiative(), requireNonNull(form.seller()), "buyer", requireNonNull(form.buyer()));
     }
 
     @Override
     Deal corrected(Encounter encounter, Deal before, CorrectDealForm form) {
         return new Deal(
                 before.id(),
-                encounter.initiative(), DealChannel.EVENT, encounter.id(), encounter.name(),
+                encounter.initiative(),
+                DealChannel.EVENT,
+                encounter.id(),
+                encounter.name(),
                 firms.firm(requireNonNull(form.seller())),
                 form.buyer() == null ? null : firms.party(encounter.initiative(), form.buyer()),
                 form.what() == null ? null : form.what().strip(),

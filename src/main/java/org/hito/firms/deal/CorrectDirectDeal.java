@@ -21,7 +21,11 @@ import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 
 /** Corrects or removes a direct deal. It has its own route, because the response of {@link CorrectDeal} always names an encounter. */
-@CommandRoute(name = "correct-direct-deal", summary = "Correct or remove a sale without an event", page = "/deals/{id}/edit", notice = "deals.corrected")
+@CommandRoute(
+        name = "correct-direct-deal",
+        summary = "Correct or remove a sale without an event",
+        page = "/deals/{id}/edit",
+        notice = "deals.corrected")
 @CommandForm(title = "encounter.correct-deal", branching = true)
 @Irreversible(value = "confirm.remove-deal", field = "action", option = "REMOVE")
 public class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader<Deal>, Edit<Deal> {
@@ -35,7 +39,13 @@ public class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader
     private final Participation participation;
     private final Encounters encounters;
 
-    CorrectDirectDeal(EncounterFirms firms, DealTable table, DealTrail trail, TeamAccess team, Participation participation, Encounters encounters) {
+    CorrectDirectDeal(
+            EncounterFirms firms,
+            DealTable table,
+            DealTrail trail,
+            TeamAccess team,
+            Participation participation,
+            Encounters encounters) {
         this.firms = firms;
         this.table = table;
         this.trail = trail;
@@ -46,7 +56,9 @@ public class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader
 
     @Override
     public Deal find(Target target) {
-        return table.direct(target.id(NOT_FOUND)).filter(it -> encounters.sees(it.initiative())).orElseThrow(() -> new NotFound(NOT_FOUND));
+        return table.direct(target.id(NOT_FOUND))
+                .filter(it -> encounters.sees(it.initiative()))
+                .orElseThrow(() -> new NotFound(NOT_FOUND));
     }
 
     @Override
@@ -72,16 +84,21 @@ public class CorrectDirectDeal implements FormCommand<Deal, Deal>, SubjectLoader
 
     @Override
     public ChangeLog changes(Deal deal) {
-        return ChangeLog.ofInitiative(deal.initiative(), DealTrail.DIRECT_CORRECTED).about(deal.id());
+        return ChangeLog.ofInitiative(deal.initiative(), DealTrail.DIRECT_CORRECTED)
+                .about(deal.id());
     }
 
     /** The seller remains an option after it has left the initiative. */
     @Override
     public FormPrefill prefill(Deal deal) {
         String seller = deal.seller().id().toString();
-        List<FormOption> sellers = Stream.concat(Stream.of(new FormOption(seller, deal.seller().name())),
-                participation.options(deal.initiative()).stream().filter(it -> !it.value().equals(seller))).toList();
-        return new FormPrefill(CorrectDeal.formData(deal).put("channel", deal.channel().name()), Map.of("firms", sellers));
+        List<FormOption> sellers = Stream.concat(
+                        Stream.of(new FormOption(seller, deal.seller().name())),
+                        participation.options(deal.initiative()).stream()
+                                .filter(it -> !it.value().equals(seller)))
+                .toList();
+        return new FormPrefill(
+                CorrectDeal.formData(deal).put("channel", deal.channel().name()), Map.of("firms", sellers));
     }
 
     @Override

@@ -17,8 +17,20 @@ import org.jspecify.annotations.Nullable;
  * @param byFirm whether the firm reported it in the follow-up of an encounter
  */
 @Schema(name = "InitiativeDeal")
-public record Deal(UUID id, UUID initiative, DealChannel channel, @Nullable UUID encounter, @Nullable String encounterName, Need.Firm seller,
-        @Nullable Party buyer, @Nullable String what, BigDecimal amount, String currency, LocalDate day, boolean byFirm, Instant at) {
+public record Deal(
+        UUID id,
+        UUID initiative,
+        DealChannel channel,
+        @Nullable UUID encounter,
+        @Nullable String encounterName,
+        Need.Firm seller,
+        @Nullable Party buyer,
+        @Nullable String what,
+        BigDecimal amount,
+        String currency,
+        LocalDate day,
+        boolean byFirm,
+        Instant at) {
 
     /** The page that shows the deal. */
     String page() {

@@ -3,19 +3,19 @@ package org.hito.firms.deal;
 import static org.hito.audit.Comparison.NOTHING;
 import static org.hito.audit.record.ReadRule.TEAM;
 
-import org.hito.organisation.register.LivingOrganisation;
-import org.jspecify.annotations.Nullable;
-import org.hito.audit.record.PageContent;
-import org.hito.audit.record.Searchable;
-import org.hito.audit.record.LiveTable;
 import java.util.List;
 import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
+import org.hito.audit.record.LiveTable;
+import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
+import org.hito.organisation.register.LivingOrganisation;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Declares deals, and the contacts that firms agreed at an encounter. */
@@ -55,7 +55,10 @@ class DealRecords implements RecordDeclaration {
                         .listedOn(LIST)
                         .shownOn(PageContent.initiative(LIST, DealTrail.DEAL))
                         .searchable(Searchable.of("deal", WITH_ENCOUNTER, "it.what", PAGE)
-                                .matching("it.what || ' ' || it.buyer_name").inInitiative(INITIATIVE).noting("it.buyer_name").dated("it.day"))
+                                .matching("it.what || ' ' || it.buyer_name")
+                                .inInitiative(INITIATIVE)
+                                .noting("it.buyer_name")
+                                .dated("it.day"))
                         .liveTable(liveTable())
                         .comparedBy(this::comparisons),
                 RecordType.of("agreed-contact", "encounter_contact")
@@ -67,7 +70,8 @@ class DealRecords implements RecordDeclaration {
     }
 
     private static LiveTable liveTable() {
-        String from = WITH_ENCOUNTER + LivingOrganisation.join("s", "it.seller") + "LEFT " + LivingOrganisation.join("b", "it.buyer");
+        String from = WITH_ENCOUNTER + LivingOrganisation.join("s", "it.seller") + "LEFT "
+                + LivingOrganisation.join("b", "it.buyer");
         return LiveTable.of("deals", from, PAGE)
                 .initiative(INITIATIVE)
                 .code("channel", "coalesce(it.channel, 'EVENT')", "DealChannel")
@@ -122,9 +126,18 @@ class DealRecords implements RecordDeclaration {
                 """
                 SELECT t.id AS deal, t.initiative, jsonb_build_object(%s, 'dealChannel', t.channel) AS "terms:json"
                 FROM encounter_deal t WHERE t.encounter IS NULL
-                """.formatted(DEAL_TERMS);
-        return new Comparison(DealTrail.DEAL, Set.of(DealTrail.DIRECT_RECORDED, DealTrail.DIRECT_CORRECTED, DealTrail.DIRECT_REMOVED), List.of(DealTrail.DEAL), List.of(DealTrail.TERMS), Match.LAST,
-                rows.of(LIST, "initiative", query), DealRecords::loggedTerms).since(DealTrail.TERMS).alwaysEntered();
+                """
+                        .formatted(DEAL_TERMS);
+        return new Comparison(
+                        DealTrail.DEAL,
+                        Set.of(DealTrail.DIRECT_RECORDED, DealTrail.DIRECT_CORRECTED, DealTrail.DIRECT_REMOVED),
+                        List.of(DealTrail.DEAL),
+                        List.of(DealTrail.TERMS),
+                        Match.LAST,
+                        rows.of(LIST, "initiative", query),
+                        DealRecords::loggedTerms)
+                .since(DealTrail.TERMS)
+                .alwaysEntered();
     }
 
     private static @Nullable Object loggedTerms(String event, @Nullable Object terms) {

@@ -1,9 +1,9 @@
 package org.hito.firms.deal;
 
-import java.util.Optional;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.firms.need.Contentment;
 import org.hito.organisation.register.LivingOrganisation;
@@ -58,18 +58,26 @@ class DealTable {
     private record Of(UUID encounter) {}
 
     List<Deal> ofInitiative(UUID initiative) {
-        return jdbc.sql(DEALS + " WHERE d.initiative = :id OR d.encounter = ANY (ARRAY(SELECT id FROM encounter WHERE initiative = :id))" + NEWEST)
+        return jdbc.sql(DEALS
+                        + " WHERE d.initiative = :id OR d.encounter = ANY (ARRAY(SELECT id FROM encounter WHERE initiative = :id))"
+                        + NEWEST)
                 .param("id", initiative)
                 .query(DEAL)
                 .list();
     }
 
     Optional<Deal> direct(UUID id) {
-        return jdbc.sql(DEALS + " WHERE d.id = ? AND d.encounter IS NULL").param(id).query(DEAL).optional();
+        return jdbc.sql(DEALS + " WHERE d.id = ? AND d.encounter IS NULL")
+                .param(id)
+                .query(DEAL)
+                .optional();
     }
 
     void lock(UUID deal) {
-        jdbc.sql("SELECT id FROM encounter_deal WHERE id = ? FOR UPDATE").param(deal).query(UUID.class).optional();
+        jdbc.sql("SELECT id FROM encounter_deal WHERE id = ? FOR UPDATE")
+                .param(deal)
+                .query(UUID.class)
+                .optional();
     }
 
     List<Deal> ofSeller(UUID firm) {
@@ -154,7 +162,10 @@ class DealTable {
                 .param(it.what())
                 .param(it.amount())
                 .param(it.currency())
-                .param(it.day()).param(storedChannel(it)).param(it.id()).update();
+                .param(it.day())
+                .param(storedChannel(it))
+                .param(it.id())
+                .update();
     }
 
     private static @Nullable String storedChannel(Deal it) {

@@ -1,13 +1,13 @@
 package org.hito.firms.deal;
 
-import java.util.stream.Collectors;
 import java.math.BigDecimal;
-import java.util.TreeMap;
-import java.util.Map;
-import org.hito.initiative.InitiativeAccess;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.firms.encounter.Encounters;
+import org.hito.initiative.InitiativeAccess;
 import org.springframework.stereotype.Component;
 
 /** Reads the deals and agreed contacts that the current user may see. */

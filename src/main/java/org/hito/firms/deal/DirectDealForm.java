@@ -11,13 +11,32 @@ import org.hito.form.FieldError;
 import org.jspecify.annotations.Nullable;
 
 /** The answers of the forms that record and correct a direct deal. Only a correction has an action and grounds; a removal has nothing else. */
-record DirectDealForm(CorrectResult.@Nullable Action action, @Nullable DealChannel channel, @Nullable String seller, @Nullable String buyer,
-        @Nullable String what, @Nullable BigDecimal amount, @Nullable String currency, @Nullable LocalDate day, @Nullable String grounds) {
+record DirectDealForm(
+        CorrectResult.@Nullable Action action,
+        @Nullable DealChannel channel,
+        @Nullable String seller,
+        @Nullable String buyer,
+        @Nullable String what,
+        @Nullable BigDecimal amount,
+        @Nullable String currency,
+        @Nullable LocalDate day,
+        @Nullable String grounds) {
 
     Deal toDeal(UUID id, UUID initiative, Instant at, EncounterFirms firms) {
-        return new Deal(id, initiative, requireNonNull(channel), null, null, firms.firm(requireNonNull(seller)),
-                firms.party(initiative, requireNonNull(buyer)), requireNonNull(what).strip(), requireNonNull(amount),
-                requireNonNull(currency), requireNonNull(day), false, at);
+        return new Deal(
+                id,
+                initiative,
+                requireNonNull(channel),
+                null,
+                null,
+                firms.firm(requireNonNull(seller)),
+                firms.party(initiative, requireNonNull(buyer)),
+                requireNonNull(what).strip(),
+                requireNonNull(amount),
+                requireNonNull(currency),
+                requireNonNull(day),
+                false,
+                at);
     }
 
     List<FieldError> errors(UUID initiative, EncounterFirms firms) {

@@ -17,11 +17,29 @@ import org.jspecify.annotations.Nullable;
  * @param byFirm whether the firm reported it in the follow-up
  */
 @Schema(name = "Deal")
-public record EncounterDeal(UUID id, UUID encounter, Need.Firm seller, @Nullable Party buyer, @Nullable String what, BigDecimal amount,
-        String currency, LocalDate day, boolean byFirm, Instant at) {
+public record EncounterDeal(
+        UUID id,
+        UUID encounter,
+        Need.Firm seller,
+        @Nullable Party buyer,
+        @Nullable String what,
+        BigDecimal amount,
+        String currency,
+        LocalDate day,
+        boolean byFirm,
+        Instant at) {
 
     public static EncounterDeal of(Deal it) {
-        return new EncounterDeal(it.id(), Objects.requireNonNull(it.encounter()), it.seller(), it.buyer(), it.what(), it.amount(),
-                it.currency(), it.day(), it.byFirm(), it.at());
+        return new EncounterDeal(
+                it.id(),
+                Objects.requireNonNull(it.encounter()),
+                it.seller(),
+                it.buyer(),
+                it.what(),
+                it.amount(),
+                it.currency(),
+                it.day(),
+                it.byFirm(),
+                it.at());
     }
 }

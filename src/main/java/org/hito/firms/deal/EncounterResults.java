@@ -73,13 +73,20 @@ public class EncounterResults {
                 }
             }
         }
-        table.ofInitiative(initiative).stream().filter(deal -> deal.encounter() != null).forEach(deal -> {
-            Encounter it = Objects.requireNonNull(all.get(deal.encounter()));
-            Sum sum = sum(
-                    sums, by, it, deal.day(), deal.seller().id(), deal.seller().name());
-            sum.deals++;
-            sum.sold.merge(deal.currency(), deal.amount(), BigDecimal::add);
-        });
+        table.ofInitiative(initiative).stream()
+                .filter(deal -> deal.encounter() != null)
+                .forEach(deal -> {
+                    Encounter it = Objects.requireNonNull(all.get(deal.encounter()));
+                    Sum sum = sum(
+                            sums,
+                            by,
+                            it,
+                            deal.day(),
+                            deal.seller().id(),
+                            deal.seller().name());
+                    sum.deals++;
+                    sum.sold.merge(deal.currency(), deal.amount(), BigDecimal::add);
+                });
         List<Sum> rows = new ArrayList<>(sums.values());
         rows.sort(Comparator.comparing((Sum it) -> it.order));
         return rows.stream()

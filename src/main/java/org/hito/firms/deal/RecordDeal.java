@@ -70,7 +70,10 @@ public class RecordDeal implements FormCommand<Encounter, EncounterDeal> {
         input.reject(firms.withItself(encounter.initiative(), form.seller(), "buyer", form.buyer()));
         Deal made = new Deal(
                 UUID.randomUUID(),
-                encounter.initiative(), DealChannel.EVENT, encounter.id(), encounter.name(),
+                encounter.initiative(),
+                DealChannel.EVENT,
+                encounter.id(),
+                encounter.name(),
                 firms.firm(form.seller()),
                 firms.party(encounter.initiative(), form.buyer()),
                 form.what().strip(),

@@ -18,8 +18,14 @@ import org.springframework.http.HttpStatus;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Records a participating firm's sale that did not result from an event. */
-@CommandRoute(name = "record-direct-deal", summary = "Record a sale without an event", page = "/initiatives/{id}/deals/new",
-        api = "POST /api/initiatives/{id}/deals", status = HttpStatus.CREATED, back = "/initiatives/{id}/deals", notice = "encounter.sell.done")
+@CommandRoute(
+        name = "record-direct-deal",
+        summary = "Record a sale without an event",
+        page = "/initiatives/{id}/deals/new",
+        api = "POST /api/initiatives/{id}/deals",
+        status = HttpStatus.CREATED,
+        back = "/initiatives/{id}/deals",
+        notice = "encounter.sell.done")
 @CommandForm(title = "encounter.sell")
 public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
 
@@ -32,7 +38,15 @@ public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
     private final CommunityCalendar calendar;
     private final Clock clock;
 
-    RecordDirectDeal(EncounterFirms firms, DealTable table, DealTrail trail, TeamAccess team, Participation participation, CurrentActor actor, CommunityCalendar calendar, Clock clock) {
+    RecordDirectDeal(
+            EncounterFirms firms,
+            DealTable table,
+            DealTrail trail,
+            TeamAccess team,
+            Participation participation,
+            CurrentActor actor,
+            CommunityCalendar calendar,
+            Clock clock) {
         this.firms = firms;
         this.table = table;
         this.trail = trail;
@@ -50,7 +64,10 @@ public class RecordDirectDeal implements FormCommand<Initiative, Deal> {
 
     @Override
     public FormPrefill prefill(Initiative initiative) {
-        return new FormPrefill(JsonNodeFactory.instance.objectNode().put("day", calendar.today().toString()),
+        return new FormPrefill(
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("day", calendar.today().toString()),
                 Map.of("firms", participation.options(initiative.id())));
     }
 

@@ -107,7 +107,10 @@ public class Sales implements FirmAsk {
             Encounter encounter = encounter(question);
             Deal made = new Deal(
                     UUID.randomUUID(),
-                    encounter.initiative(), DealChannel.EVENT, encounter.id(), encounter.name(),
+                    encounter.initiative(),
+                    DealChannel.EVENT,
+                    encounter.id(),
+                    encounter.name(),
                     question.firm(),
                     null,
                     null,

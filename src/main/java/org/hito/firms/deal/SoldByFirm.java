@@ -47,8 +47,7 @@ class SoldByFirm implements AboutOrganisation {
         if (sold.isEmpty()) {
             return Optional.empty();
         }
-        Map<String, BigDecimal> sums =
-                Deals.totals(sold);
+        Map<String, BigDecimal> sums = Deals.totals(sold);
         return Optional.of(new Section(
                 Topic.SOLD,
                 text("encounter.firm-sold"),

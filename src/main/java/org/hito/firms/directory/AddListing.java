@@ -18,8 +18,14 @@ import org.hito.workflow.task.FormPrefill;
 import org.springframework.http.HttpStatus;
 
 /** The team lists a firm on its behalf, and records how and when the firm agreed. */
-@CommandRoute(name = "add-listing", summary = "List a firm in the directory, with its agreement", page = "/initiatives/{id}/directory/new",
-        api = "POST /api/initiatives/{id}/directory", status = HttpStatus.CREATED, back = "/initiatives/{id}/directory", notice = "listing.published")
+@CommandRoute(
+        name = "add-listing",
+        summary = "List a firm in the directory, with its agreement",
+        page = "/initiatives/{id}/directory/new",
+        api = "POST /api/initiatives/{id}/directory",
+        status = HttpStatus.CREATED,
+        back = "/initiatives/{id}/directory",
+        notice = "listing.published")
 @CommandForm(title = "listing.add")
 public class AddListing implements FormCommand<Initiative, Listing> {
 
@@ -43,8 +49,13 @@ public class AddListing implements FormCommand<Initiative, Listing> {
         Set<String> listed = PageOf.all(after -> table.search(initiative.id(), "", after, PageLimit.MAX))
                 .map(it -> it.organisation().toString())
                 .collect(Collectors.toSet());
-        return new FormPrefill(null, Map.of("firms",
-                participation.options(initiative.id()).stream().filter(it -> !listed.contains(it.value())).toList()));
+        return new FormPrefill(
+                null,
+                Map.of(
+                        "firms",
+                        participation.options(initiative.id()).stream()
+                                .filter(it -> !listed.contains(it.value()))
+                                .toList()));
     }
 
     @Override

@@ -11,7 +11,11 @@ import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 
 /** The team changes a listing on the firm's behalf. */
-@CommandRoute(name = "edit-listing", summary = "Change a firm's listing, with its agreement", page = "/listings/{id}/edit", notice = "listing.published")
+@CommandRoute(
+        name = "edit-listing",
+        summary = "Change a firm's listing, with its agreement",
+        page = "/listings/{id}/edit",
+        notice = "listing.published")
 @CommandForm(title = "listing.edit")
 public class EditListing implements FormCommand<Listing, Listing>, Edit<Listing> {
 
@@ -30,7 +34,8 @@ public class EditListing implements FormCommand<Listing, Listing>, Edit<Listing>
 
     @Override
     public ChangeLog changes(Listing listing) {
-        return ChangeLog.ofInitiative(listing.initiative(), ListingRecords.PUBLISHED).about(listing.id());
+        return ChangeLog.ofInitiative(listing.initiative(), ListingRecords.PUBLISHED)
+                .about(listing.id());
     }
 
     @Override

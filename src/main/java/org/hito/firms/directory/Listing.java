@@ -14,8 +14,19 @@ import tools.jackson.databind.node.ObjectNode;
  * @param at the time of the last change
  */
 @Schema(name = "DirectoryListing")
-public record Listing(UUID id, UUID initiative, UUID organisation, String firm, @Nullable String municipality, String offers,
-        @Nullable String seeks, @Nullable String website, ListingAgreement agreement, LocalDate agreedOn, boolean withdrawn, Instant at) {
+public record Listing(
+        UUID id,
+        UUID initiative,
+        UUID organisation,
+        String firm,
+        @Nullable String municipality,
+        String offers,
+        @Nullable String seeks,
+        @Nullable String website,
+        ListingAgreement agreement,
+        LocalDate agreedOn,
+        boolean withdrawn,
+        Instant at) {
 
     /** How the firm agreed. */
     public enum ListingAgreement {
@@ -25,8 +36,13 @@ public record Listing(UUID id, UUID initiative, UUID organisation, String firm, 
     }
 
     /** The part of a listing that other firms may read. */
-    public record SharedListing(UUID organisation, String firm, @Nullable String municipality, String offers,
-            @Nullable String seeks, @Nullable String website) {}
+    public record SharedListing(
+            UUID organisation,
+            String firm,
+            @Nullable String municipality,
+            String offers,
+            @Nullable String seeks,
+            @Nullable String website) {}
 
     SharedListing shared() {
         return new SharedListing(organisation, firm, municipality, offers, seeks, website);
@@ -34,6 +50,10 @@ public record Listing(UUID id, UUID initiative, UUID organisation, String firm, 
 
     /** The initial data of the edit forms. It omits the agreement, because each new text needs its own. */
     ObjectNode formData() {
-        return JsonNodeFactory.instance.objectNode().put("offers", offers).put("seeks", seeks).put("website", website);
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("offers", offers)
+                .put("seeks", seeks)
+                .put("website", website);
     }
 }

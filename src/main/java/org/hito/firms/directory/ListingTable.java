@@ -22,9 +22,11 @@ import org.springframework.stereotype.Component;
 @Component
 class ListingTable {
 
-    static final String WITH_FIRM = "business_listing it JOIN LATERAL (SELECT name, municipality FROM organisation_view WHERE id = it.organisation OFFSET 0) o ON true";
+    static final String WITH_FIRM =
+            "business_listing it JOIN LATERAL (SELECT name, municipality FROM organisation_view WHERE id = it.organisation OFFSET 0) o ON true";
 
-    private static final String PARTICIPANTS = "SELECT s.initiative FROM actor_standing s WHERE s.standing IN ('PARTICIPANT', 'TO_DECIDE')";
+    private static final String PARTICIPANTS =
+            "SELECT s.initiative FROM actor_standing s WHERE s.standing IN ('PARTICIPANT', 'TO_DECIDE')";
 
     /** The one condition for appearing anywhere: it is the firm's latest listing, it is not withdrawn, and the firm participates. */
     static final String LISTED =
@@ -32,7 +34,8 @@ class ListingTable {
             NOT it.withdrawn AND EXISTS (%s AND s.initiative = it.initiative AND s.organisation = it.organisation)
             AND NOT EXISTS (SELECT 1 FROM business_listing newer
               WHERE newer.initiative = it.initiative AND newer.organisation = it.organisation AND (newer.at, newer.id) > (it.at, it.id))
-            """.formatted(PARTICIPANTS);
+            """
+                    .formatted(PARTICIPANTS);
 
     private static final Rows<Listing> ROW = Rows.of(Listing.class);
     private static final String SELECT = "SELECT it.*, o.name AS firm, o.municipality FROM " + WITH_FIRM + " WHERE ";
@@ -44,7 +47,13 @@ class ListingTable {
     private final Clock clock;
     private final Trail trail;
 
-    ListingTable(JdbcClient jdbc, InitiativeLocks locks, CurrentActor actor, CommunityCalendar calendar, Clock clock, Trail trail) {
+    ListingTable(
+            JdbcClient jdbc,
+            InitiativeLocks locks,
+            CurrentActor actor,
+            CommunityCalendar calendar,
+            Clock clock,
+            Trail trail) {
         this.jdbc = jdbc;
         this.locks = locks;
         this.actor = actor;
@@ -56,8 +65,9 @@ class ListingTable {
     /** The listings that contain all search terms, by the firm's name. */
     PageOf<Listing> search(UUID initiative, String terms, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
-        List<Listing> rows = jdbc.sql(SELECT + LISTED +
-                        """
+        List<Listing> rows = jdbc.sql(
+                        SELECT + LISTED
+                                + """
                         AND it.initiative = :initiative AND searchable_text(concat_ws(' ', o.name, o.municipality, it.offers, it.seeks)) LIKE ALL (:terms)
                         AND (:id::uuid IS NULL OR (searchable_text(o.name), it.id) > (searchable_text(:name::text), :id::uuid))
                         ORDER BY searchable_text(o.name), it.id LIMIT :rows
@@ -67,7 +77,8 @@ class ListingTable {
                 .param("id", cursor == null ? null : cursor.id(0))
                 .param("name", cursor == null ? null : cursor.part(1))
                 .param("rows", limit + 1)
-                .query(ROW).list();
+                .query(ROW)
+                .list();
         return PageOf.cut(rows, limit, it -> Cursor.of(it.id(), it.firm()));
     }
 
@@ -78,11 +89,16 @@ class ListingTable {
     /** The firm's listing, even if it is withdrawn. */
     Optional<Listing> latest(UUID initiative, UUID firm) {
         return jdbc.sql(SELECT + "it.initiative = ? AND it.organisation = ? ORDER BY it.at DESC, it.id DESC LIMIT 1")
-                .params(initiative, firm).query(ROW).optional();
+                .params(initiative, firm)
+                .query(ROW)
+                .optional();
     }
 
     List<UUID> initiativesOf(UUID firm) {
-        return jdbc.sql(PARTICIPANTS + " AND s.organisation = ?").param(firm).query(UUID.class).list();
+        return jdbc.sql(PARTICIPANTS + " AND s.organisation = ?")
+                .param(firm)
+                .query(UUID.class)
+                .list();
     }
 
     /** Creates or replaces the firm's listing. A form without an agreement was sent by the firm itself. */
@@ -96,8 +112,12 @@ class ListingTable {
                         ON CONFLICT (id) DO UPDATE SET offers = excluded.offers, seeks = excluded.seeks, website = excluded.website,
                           agreement = excluded.agreement, agreed_on = excluded.agreed_on, withdrawn = false, person = excluded.person, at = excluded.at
                         """)
-                .params(id, initiative, firm).param(form.offers()).param(form.seeks()).param(form.website())
-                .param(Objects.requireNonNullElse(form.agreement(), Listing.ListingAgreement.OWN_ACCOUNT).name())
+                .params(id, initiative, firm)
+                .param(form.offers())
+                .param(form.seeks())
+                .param(form.website())
+                .param(Objects.requireNonNullElse(form.agreement(), Listing.ListingAgreement.OWN_ACCOUNT)
+                        .name())
                 .param(Objects.requireNonNullElse(form.agreedOn(), calendar.today()))
                 .params(actor.person(), Timestamp.from(clock.instant()))
                 .update();
@@ -106,7 +126,8 @@ class ListingTable {
 
     Listing withdraw(Listing listing) {
         jdbc.sql("UPDATE business_listing SET withdrawn = true, person = ?, at = ? WHERE id = ?")
-                .params(actor.person(), Timestamp.from(clock.instant()), listing.id()).update();
+                .params(actor.person(), Timestamp.from(clock.instant()), listing.id())
+                .update();
         return log(ListingRecords.WITHDRAWN, listing.id());
     }
 

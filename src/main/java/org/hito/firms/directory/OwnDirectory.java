@@ -51,7 +51,8 @@ public class OwnDirectory implements SubjectLoader<OwnDirectory.Participant> {
                 .flatMap(firm -> initiativesOf(firm).stream()
                         .filter(it -> it.id().equals(id))
                         .findFirst()
-                        .map(it -> new Participant(it, firm, table.latest(id, firm).orElse(null))))
+                        .map(it ->
+                                new Participant(it, firm, table.latest(id, firm).orElse(null))))
                 .orElseThrow(() -> new NotFound("problem.initiative-not-found"));
     }
 

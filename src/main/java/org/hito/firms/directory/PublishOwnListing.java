@@ -1,7 +1,5 @@
 package org.hito.firms.directory;
 
-import org.springframework.ui.Model;
-import org.hito.workflow.task.StartFormPage;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.firms.directory.OwnDirectory.Participant;
@@ -11,11 +9,16 @@ import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.StartFormPage;
+import org.springframework.ui.Model;
 
 /** A firm's own account publishes or changes its listing. */
 @OpenToFirms
-@CommandRoute(name = "publish-own-listing", summary = "Publish or change your own firm's listing, with the fields offers, seeks, website and agreed",
-        page = "/firm/initiatives/{id}/listing", notice = "listing.published")
+@CommandRoute(
+        name = "publish-own-listing",
+        summary = "Publish or change your own firm's listing, with the fields offers, seeks, website and agreed",
+        page = "/firm/initiatives/{id}/listing",
+        notice = "listing.published")
 @CommandForm(title = "listing.own")
 public class PublishOwnListing implements FormCommand<Participant, Listing>, Edit<Participant> {
 
@@ -32,7 +35,9 @@ public class PublishOwnListing implements FormCommand<Participant, Listing>, Edi
 
     @Override
     public FormPrefill prefill(Participant own) {
-        return own.listing() == null ? FormPrefill.NONE : FormPrefill.of(own.listing().formData());
+        return own.listing() == null
+                ? FormPrefill.NONE
+                : FormPrefill.of(own.listing().formData());
     }
 
     @Override

@@ -9,7 +9,11 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 
 /** Any team member withdraws a listing, also while the initiative is on hold: a firm may take back its agreement at any time. */
-@CommandRoute(name = "withdraw-listing", summary = "Withdraw a firm's listing from the directory", page = "/listings/{id}/withdraw", notice = "listing.withdrawn")
+@CommandRoute(
+        name = "withdraw-listing",
+        summary = "Withdraw a firm's listing from the directory",
+        page = "/listings/{id}/withdraw",
+        notice = "listing.withdrawn")
 @Irreversible("confirm.withdraw-listing")
 public class WithdrawListing implements ButtonCommand<Listing, Listing> {
 
@@ -25,7 +29,10 @@ public class WithdrawListing implements ButtonCommand<Listing, Listing> {
 
     @Override
     public Permission permission(Listing listing) {
-        return Permission.granted().unless(!team.has(listing.initiative(), actor.person()), () -> new NotAllowed("problem.team-members-only"));
+        return Permission.granted()
+                .unless(
+                        !team.has(listing.initiative(), actor.person()),
+                        () -> new NotAllowed("problem.team-members-only"));
     }
 
     @Override

@@ -11,7 +11,11 @@ import org.hito.platform.StateMoved;
 
 /** A firm's own account withdraws its listing, also while the initiative is on hold. */
 @OpenToFirms
-@CommandRoute(name = "withdraw-own-listing", summary = "Withdraw your own firm's listing", page = "/firm/initiatives/{id}/listing/withdraw", notice = "listing.withdrawn")
+@CommandRoute(
+        name = "withdraw-own-listing",
+        summary = "Withdraw your own firm's listing",
+        page = "/firm/initiatives/{id}/listing/withdraw",
+        notice = "listing.withdrawn")
 @Irreversible("confirm.withdraw-listing")
 public class WithdrawOwnListing implements ButtonCommand<Participant, Listing> {
 

@@ -1,11 +1,11 @@
 package org.hito.firms.leaving;
 
-import org.hito.firms.need.AnswerKind;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.firms.leaving.FirmEvent.Kind;
 import org.hito.firms.need.Answer;
+import org.hito.firms.need.AnswerKind;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.NeedStanding;
 import org.hito.firms.need.Needs;
@@ -33,8 +33,10 @@ class AnsweredNeeds implements FirmEvents {
     }
 
     private static Stream<FirmEvent> referred(Need need) {
-        return need.firm() == null || need.referred() == null ? Stream.empty()
-                : Stream.of(new FirmEvent(need.firm().id(), Kind.GOT, need.referred().day()));
+        return need.firm() == null || need.referred() == null
+                ? Stream.empty()
+                : Stream.of(new FirmEvent(
+                        need.firm().id(), Kind.GOT, need.referred().day()));
     }
 
     private Stream<FirmEvent> told(Need need) {

@@ -1,12 +1,12 @@
 package org.hito.firms.need;
 
-import org.hito.platform.ReadOnce;
 import java.sql.Timestamp;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.initiative.InitiativeProjects;
 import org.hito.platform.Cursor;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -82,8 +82,11 @@ class NeedTable {
 
     /** All of a firm, in whatever initiative. */
     List<Need> ofFirm(UUID organisation) {
-        return ReadOnce.read(new OfFirm(organisation), () -> jdbc.sql(select + " WHERE organisation = ? ORDER BY at DESC, id DESC")
-                .param(organisation).query(ROW).list());
+        return ReadOnce.read(
+                new OfFirm(organisation), () -> jdbc.sql(select + " WHERE organisation = ? ORDER BY at DESC, id DESC")
+                        .param(organisation)
+                        .query(ROW)
+                        .list());
     }
 
     private record OfFirm(UUID organisation) {}
@@ -139,7 +142,11 @@ class NeedTable {
 
     /** Returns false for a need with referrals, which stays. */
     boolean drop(UUID id) {
-        return jdbc.sql("DELETE FROM business_need n WHERE id = ? AND NOT EXISTS (SELECT 1 FROM business_referral WHERE need = n.id)").param(id).update() == 1;
+        return jdbc.sql(
+                                "DELETE FROM business_need n WHERE id = ? AND NOT EXISTS (SELECT 1 FROM business_referral WHERE need = n.id)")
+                        .param(id)
+                        .update()
+                == 1;
     }
 
     void answer(UUID need, Answer it) {

@@ -28,7 +28,10 @@ class FirmNetworkRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("network", "business_network")
-                .liveTable(LiveTable.of("network-activities", "business_network_event it JOIN business_network n ON n.id = it.network", "/networks/{n.id}")
+                .liveTable(LiveTable.of(
+                                "network-activities",
+                                "business_network_event it JOIN business_network n ON n.id = it.network",
+                                "/networks/{n.id}")
                         .files("it.evidence")
                         .initiative("n.initiative")
                         .reference("network", "n.id", "n.name")

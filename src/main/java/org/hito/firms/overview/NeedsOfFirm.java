@@ -87,7 +87,9 @@ class NeedsOfFirm implements AboutOrganisation {
     }
 
     private String withoutAnswer(Need it) {
-        return it.referred() == null ? text("business.firm-needs.waiting") : text("referral.to", it.referred().institution());
+        return it.referred() == null
+                ? text("business.firm-needs.waiting")
+                : text("referral.to", it.referred().institution());
     }
 
     private @Nullable String note(@Nullable Answer answer) {

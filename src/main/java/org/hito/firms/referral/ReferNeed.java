@@ -20,8 +20,13 @@ import org.springframework.ui.Model;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** The director or a professional refers a need to a third party. A need can have several referrals. */
-@CommandRoute(name = "refer-need", summary = "Refer a need to a bank or another institution", page = "/needs/{id}/referrals/new",
-        api = "POST /api/needs/{id}/referrals", status = HttpStatus.CREATED, notice = "referral.added")
+@CommandRoute(
+        name = "refer-need",
+        summary = "Refer a need to a bank or another institution",
+        page = "/needs/{id}/referrals/new",
+        api = "POST /api/needs/{id}/referrals",
+        status = HttpStatus.CREATED,
+        notice = "referral.added")
 @CommandForm(title = "referral.add")
 public class ReferNeed implements FormCommand<Need, Referral> {
 
@@ -44,7 +49,9 @@ public class ReferNeed implements FormCommand<Need, Referral> {
 
     @Override
     public FormPrefill prefill(Need need) {
-        return FormPrefill.of(JsonNodeFactory.instance.objectNode().put("referredOn", calendar.today().toString()));
+        return FormPrefill.of(JsonNodeFactory.instance
+                .objectNode()
+                .put("referredOn", calendar.today().toString()));
     }
 
     @Override
@@ -55,7 +62,17 @@ public class ReferNeed implements FormCommand<Need, Referral> {
     @Override
     public Referral execute(Need need, FormInput input) {
         ReferNeedForm form = input.validate(ReferNeedForm.class);
-        return referrals.save(ReferralRecords.RECORDED, new Referral(UUID.randomUUID(), need.initiative(), need.id(),
-                form.institution().strip(), form.referredOn(), form.notes(), ReferralOutcome.PENDING, null, null));
+        return referrals.save(
+                ReferralRecords.RECORDED,
+                new Referral(
+                        UUID.randomUUID(),
+                        need.initiative(),
+                        need.id(),
+                        form.institution().strip(),
+                        form.referredOn(),
+                        form.notes(),
+                        ReferralOutcome.PENDING,
+                        null,
+                        null));
     }
 }

@@ -12,8 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param decidedOn the date of the outcome, or null while there is none
  * @param amount what the firm obtained, in Colombian pesos
  */
-public record Referral(UUID id, UUID initiative, UUID need, String institution, LocalDate referredOn, @Nullable String notes,
-        ReferralOutcome outcome, @Nullable LocalDate decidedOn, @Nullable BigDecimal amount) {
+public record Referral(
+        UUID id,
+        UUID initiative,
+        UUID need,
+        String institution,
+        LocalDate referredOn,
+        @Nullable String notes,
+        ReferralOutcome outcome,
+        @Nullable LocalDate decidedOn,
+        @Nullable BigDecimal amount) {
 
     /** What came of a referral. */
     public enum ReferralOutcome {

@@ -24,10 +24,14 @@ class ReferralRecords implements RecordDeclaration {
             .listedOn("/initiatives/{id}/referrals")
             .address("/referrals/{id}")
             .titledBy("institution")
-            .shownOn(PageContent.compared("/needs/{id}",
-                    "SELECT 'initiative:' || initiative, id::text FROM business_referral WHERE need = :id", "referral"))
+            .shownOn(PageContent.compared(
+                    "/needs/{id}",
+                    "SELECT 'initiative:' || initiative, id::text FROM business_referral WHERE need = :id",
+                    "referral"))
             .searchable(Searchable.of("referral", WITH_NEED, "it.institution", PAGE)
-                    .matching("it.institution || ' ' || coalesce(it.notes, '')").noting("n.what").dated("it.referred_on"))
+                    .matching("it.institution || ' ' || coalesce(it.notes, '')")
+                    .noting("n.what")
+                    .dated("it.referred_on"))
             .liveTable(LiveTable.of("referrals", WITH_NEED, PAGE)
                     .where("it.outcome <> 'ANNULLED'")
                     .initiative("it.initiative")

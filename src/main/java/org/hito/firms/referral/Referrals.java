@@ -34,9 +34,12 @@ public class Referrals implements SubjectLoader<Referral> {
 
     /** The newest first. Whoever may read a need may read its referrals. */
     public List<Referral> of(List<Need> needs) {
-        return needs.isEmpty() ? List.of() : jdbc.sql("SELECT * FROM business_referral WHERE need = ANY (?) ORDER BY referred_on DESC, id")
-                .param(needs.stream().map(Need::id).toArray(UUID[]::new))
-                .query(ROW).list();
+        return needs.isEmpty()
+                ? List.of()
+                : jdbc.sql("SELECT * FROM business_referral WHERE need = ANY (?) ORDER BY referred_on DESC, id")
+                        .param(needs.stream().map(Need::id).toArray(UUID[]::new))
+                        .query(ROW)
+                        .list();
     }
 
     /** Inserts or replaces the referral, and logs the event. */
@@ -49,7 +52,11 @@ public class Referrals implements SubjectLoader<Referral> {
                           outcome = excluded.outcome, decided_on = excluded.decided_on, amount = excluded.amount, person = excluded.person
                         """)
                 .params(it.id(), it.initiative(), it.need(), it.institution(), it.referredOn())
-                .param(it.notes()).param(it.outcome().name()).param(it.decidedOn()).param(it.amount()).param(actor.person())
+                .param(it.notes())
+                .param(it.outcome().name())
+                .param(it.decidedOn())
+                .param(it.amount())
+                .param(actor.person())
                 .update();
         trail.record(ReferralRecords.TYPE.entry(event, it));
         return it;
@@ -57,7 +64,10 @@ public class Referrals implements SubjectLoader<Referral> {
 
     @Override
     public Referral find(Target target) {
-        return jdbc.sql("SELECT * FROM business_referral WHERE id = ?").param(target.id(NOT_FOUND)).query(ROW).optional()
+        return jdbc.sql("SELECT * FROM business_referral WHERE id = ?")
+                .param(target.id(NOT_FOUND))
+                .query(ROW)
+                .optional()
                 .filter(it -> access.mayRead(ReferralRecords.TYPE, it.initiative()))
                 .orElseThrow(() -> new NotFound(NOT_FOUND));
     }

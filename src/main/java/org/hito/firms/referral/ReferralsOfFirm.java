@@ -47,9 +47,16 @@ class ReferralsOfFirm implements AboutOrganisation {
         Map<UUID, String> needed = readable.stream().collect(Collectors.toMap(Need::id, Need::what));
         List<Line> lines = referrals.of(readable).stream()
                 .filter(it -> it.outcome() != ReferralOutcome.ANNULLED)
-                .map(it -> new Line(it.institution() + ": " + needed.get(it.need()), note(it), null, linked ? referrals.page(it) : null, it.referredOn()))
+                .map(it -> new Line(
+                        it.institution() + ": " + needed.get(it.need()),
+                        note(it),
+                        null,
+                        linked ? referrals.page(it) : null,
+                        it.referredOn()))
                 .toList();
-        return lines.isEmpty() ? Optional.empty() : Optional.of(new Section(Topic.NEEDS, text("referral.title"), null, lines, List.of()));
+        return lines.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Section(Topic.NEEDS, text("referral.title"), null, lines, List.of()));
     }
 
     private String note(Referral it) {

@@ -20,13 +20,21 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Records the outcome of a referral, corrects it or annuls it. */
-@CommandRoute(name = "update-referral", summary = "Record the outcome of a referral, or correct or annul it", page = "/referrals/{id}/edit",
+@CommandRoute(
+        name = "update-referral",
+        summary = "Record the outcome of a referral, or correct or annul it",
+        page = "/referrals/{id}/edit",
         notice = "referral.updated")
 @CommandForm(title = "referral.update", branching = true)
 public class UpdateReferral implements FormCommand<Referral, Referral>, Edit<Referral> {
 
-    record UpdateReferralForm(ReferralOutcome outcome, @Nullable BigDecimal amount, @Nullable LocalDate decidedOn, String institution,
-            LocalDate referredOn, @Nullable String notes) {}
+    record UpdateReferralForm(
+            ReferralOutcome outcome,
+            @Nullable BigDecimal amount,
+            @Nullable LocalDate decidedOn,
+            String institution,
+            LocalDate referredOn,
+            @Nullable String notes) {}
 
     private final Referrals referrals;
     private final TeamAccess team;
@@ -47,7 +55,8 @@ public class UpdateReferral implements FormCommand<Referral, Referral>, Edit<Ref
 
     @Override
     public ChangeLog changes(Referral referral) {
-        return ChangeLog.ofInitiative(referral.initiative(), ReferralRecords.UPDATED).about(referral.id());
+        return ChangeLog.ofInitiative(referral.initiative(), ReferralRecords.UPDATED)
+                .about(referral.id());
     }
 
     @Override
@@ -58,10 +67,24 @@ public class UpdateReferral implements FormCommand<Referral, Referral>, Edit<Ref
 
     @Override
     public Referral execute(Referral before, FormInput input) {
-        UpdateReferralForm form = input.validate(UpdateReferralForm.class,
-                answers -> answers.notBefore("decidedOn", answers.day("referredOn").orElse(LocalDate.MIN)));
-        LocalDate decidedOn = form.outcome() == ReferralOutcome.PENDING ? null : Objects.requireNonNullElse(form.decidedOn(), calendar.today());
-        return referrals.save(ReferralRecords.UPDATED, new Referral(before.id(), before.initiative(), before.need(),
-                form.institution().strip(), form.referredOn(), form.notes(), form.outcome(), decidedOn, form.amount()));
+        UpdateReferralForm form = input.validate(
+                UpdateReferralForm.class,
+                answers ->
+                        answers.notBefore("decidedOn", answers.day("referredOn").orElse(LocalDate.MIN)));
+        LocalDate decidedOn = form.outcome() == ReferralOutcome.PENDING
+                ? null
+                : Objects.requireNonNullElse(form.decidedOn(), calendar.today());
+        return referrals.save(
+                ReferralRecords.UPDATED,
+                new Referral(
+                        before.id(),
+                        before.initiative(),
+                        before.need(),
+                        form.institution().strip(),
+                        form.referredOn(),
+                        form.notes(),
+                        form.outcome(),
+                        decidedOn,
+                        form.amount()));
     }
 }

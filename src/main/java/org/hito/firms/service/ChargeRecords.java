@@ -93,13 +93,16 @@ class ChargeRecords implements RecordDeclaration {
                         .page("/service-overrides/{id}")
                         .titledByNameOf("organisation", "organisation"),
                 RecordType.of("charge", "service_delivery")
-                .liveTable(LiveTable.of("service-deliveries", "service_delivery it JOIN cluster_service s ON s.id = it.service", "/services/{s.id}")
-                        .files("it.evidence")
-                        .initiative("s.initiative")
-                        .reference("service", "s.id", "s.name")
-                        .organisation("it.organisation")
-                        .code("line", "it.line", "ServiceLine")
-                        .date("date", "it.day"))
+                        .liveTable(LiveTable.of(
+                                        "service-deliveries",
+                                        "service_delivery it JOIN cluster_service s ON s.id = it.service",
+                                        "/services/{s.id}")
+                                .files("it.evidence")
+                                .initiative("s.initiative")
+                                .reference("service", "s.id", "s.name")
+                                .organisation("it.organisation")
+                                .code("line", "it.line", "ServiceLine")
+                                .date("date", "it.day"))
                         .searchable(Searchable.of(
                                         "charge",
                                         "service_delivery it JOIN organisation o ON o.id = it.organisation JOIN cluster_service s ON s.id = it.service AND it.price_amount IS NOT NULL",

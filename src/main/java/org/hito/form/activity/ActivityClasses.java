@@ -69,7 +69,10 @@ public final class ActivityClasses {
 
     /** The classes of a division or a group, or the one class with this code. */
     public static List<ActivityClass> below(String prefix) {
-        return ALL.stream().map(Entry::activity).filter(it -> it.code().startsWith(prefix)).toList();
+        return ALL.stream()
+                .map(Entry::activity)
+                .filter(it -> it.code().startsWith(prefix))
+                .toList();
     }
 
     public static Optional<ActivityClass> of(String code) {

@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 /** Reads CIIU codes as people and registers write them. */
 public final class ActivityCodes {
 
-    private static final Pattern CLASS = Pattern.compile("(?s)(?:[A-Ua-u][ -]?)?([0-9]{3,4})(?:[0-9]{2})?(?:[^0-9].*)?");
+    private static final Pattern CLASS =
+            Pattern.compile("(?s)(?:[A-Ua-u][ -]?)?([0-9]{3,4})(?:[0-9]{2})?(?:[^0-9].*)?");
 
     private ActivityCodes() {}
 
@@ -21,6 +22,10 @@ public final class ActivityCodes {
 
     /** The distinct entries of a typed list, without their section letters. */
     public static List<String> split(String list) {
-        return Stream.of(list.split("[\\s,;]+")).filter(it -> !it.isEmpty()).map(it -> it.replaceFirst("^[A-Ua-u](?=[0-9])", "")).distinct().toList();
+        return Stream.of(list.split("[\\s,;]+"))
+                .filter(it -> !it.isEmpty())
+                .map(it -> it.replaceFirst("^[A-Ua-u](?=[0-9])", ""))
+                .distinct()
+                .toList();
     }
 }

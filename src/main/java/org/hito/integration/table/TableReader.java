@@ -23,7 +23,6 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.UserScope;
-import org.hito.integration.table.CitedRow;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
@@ -120,16 +119,17 @@ public class TableReader {
         LiveTable table = declared.table();
         List<LiveColumn> columns = table.columns();
         UserScope scope = ReadOnce.read(new ScopeOfRequest(), this::scope);
-        String sql = "SELECT %s, %s AS row_page, concat(%s) AS row_files, (%s) AS row_visible FROM %s WHERE (%s) AND (%s) LIMIT %s"
-                .formatted(
-                        selectList(columns),
-                        table.path(),
-                        table.filesColumn(),
-                        scope.condition(table.visibility(), declared.rule(), table.initiativeColumn()),
-                        table.from(),
-                        table.condition(),
-                        table.initiativeFilter(),
-                        limit);
+        String sql =
+                "SELECT %s, %s AS row_page, concat(%s) AS row_files, (%s) AS row_visible FROM %s WHERE (%s) AND (%s) LIMIT %s"
+                        .formatted(
+                                selectList(columns),
+                                table.path(),
+                                table.filesColumn(),
+                                scope.condition(table.visibility(), declared.rule(), table.initiativeColumn()),
+                                table.from(),
+                                table.condition(),
+                                table.initiativeFilter(),
+                                limit);
         List<CitedRow> rows = new ArrayList<>();
         boolean allVisible = statement(sql, scope, initiative).query(result -> {
             while (result.next()) {
@@ -144,7 +144,8 @@ public class TableReader {
         if (!allVisible) {
             return Optional.empty();
         }
-        List<Map<String, @Nullable Object>> values = rows.stream().map(CitedRow::values).toList();
+        List<Map<String, @Nullable Object>> values =
+                rows.stream().map(CitedRow::values).toList();
         new RowBatch(values, texts).compute(columns);
         addLinksAndWarnings(values);
         return Optional.of(rows);

@@ -15,7 +15,11 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Corrects a letter, adds its files later, or annuls it. */
-@CommandRoute(name = "correct-letter", summary = "Correct or annul a filed letter", page = "/letters/{id}/correct", notice = "letters.corrected")
+@CommandRoute(
+        name = "correct-letter",
+        summary = "Correct or annul a filed letter",
+        page = "/letters/{id}/correct",
+        notice = "letters.corrected")
 @CommandForm(title = "letters.correct")
 public class CorrectLetter implements FormCommand<FiledLetter, FiledLetter>, Edit<FiledLetter> {
 
@@ -38,7 +42,8 @@ public class CorrectLetter implements FormCommand<FiledLetter, FiledLetter>, Edi
 
     @Override
     public ChangeLog changes(FiledLetter letter) {
-        return ChangeLog.ofInitiative(letter.initiative(), LetterRecords.CORRECTED, LetterRecords.ANNULLED).about(letter.id());
+        return ChangeLog.ofInitiative(letter.initiative(), LetterRecords.CORRECTED, LetterRecords.ANNULLED)
+                .about(letter.id());
     }
 
     @Override

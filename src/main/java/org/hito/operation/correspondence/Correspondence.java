@@ -37,7 +37,9 @@ public class Correspondence implements SubjectLoader<FiledLetter> {
     public FiledLetter get(String id) {
         UUID key = Ids.of(id, NOT_FOUND);
         return past.there("operation_letter", key, () -> jdbc.sql("SELECT * FROM operation_letter WHERE id = ?")
-                .param(key).query(ROW).optional()
+                .param(key)
+                .query(ROW)
+                .optional()
                 .filter(it -> access.mayRead(LetterRecords.TYPE, it.initiative()))
                 .orElseThrow(() -> new NotFound(NOT_FOUND)));
     }
@@ -51,14 +53,16 @@ public class Correspondence implements SubjectLoader<FiledLetter> {
                         SELECT * FROM operation_letter it WHERE initiative = :initiative AND searchable_text(%s) LIKE ALL (:terms)
                         AND (:id::uuid IS NULL OR (day, number, id) < (:day::date, :number::text, :id::uuid))
                         ORDER BY day DESC, number DESC, id DESC LIMIT :rows
-                        """.formatted(LetterRecords.TEXT))
+                        """
+                                .formatted(LetterRecords.TEXT))
                 .param("initiative", initiative)
                 .param("terms", SearchWords.all(terms))
                 .param("day", cursor == null ? null : cursor.day(0))
                 .param("number", cursor == null ? null : cursor.part(1))
                 .param("id", cursor == null ? null : cursor.id(2))
                 .param("rows", limit + 1)
-                .query(ROW).list();
+                .query(ROW)
+                .list();
         return PageOf.cut(rows, limit, it -> Cursor.of(it.day(), it.number(), it.id()));
     }
 

@@ -16,7 +16,14 @@ import org.springframework.http.HttpStatus;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** A team member, usually the secretary, files a letter. */
-@CommandRoute(name = "file-letter", summary = "File an incoming or outgoing letter", page = "/initiatives/{id}/letters/new", api = "POST /api/initiatives/{id}/letters", status = HttpStatus.CREATED, back = "/initiatives/{id}/letters", notice = "letters.filed")
+@CommandRoute(
+        name = "file-letter",
+        summary = "File an incoming or outgoing letter",
+        page = "/initiatives/{id}/letters/new",
+        api = "POST /api/initiatives/{id}/letters",
+        status = HttpStatus.CREATED,
+        back = "/initiatives/{id}/letters",
+        notice = "letters.filed")
 @CommandForm(title = "letters.file")
 public class FileLetter implements FormCommand<Initiative, FiledLetter> {
 
@@ -39,7 +46,9 @@ public class FileLetter implements FormCommand<Initiative, FiledLetter> {
 
     @Override
     public FormPrefill prefill(Initiative initiative) {
-        return FormPrefill.of(JsonNodeFactory.instance.objectNode().put("day", calendar.today().toString()));
+        return FormPrefill.of(JsonNodeFactory.instance
+                .objectNode()
+                .put("day", calendar.today().toString()));
     }
 
     @Override

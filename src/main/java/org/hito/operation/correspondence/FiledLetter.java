@@ -11,8 +11,20 @@ import java.util.UUID;
  * @param files ids of documents
  * @param annulled filed by mistake; it keeps its number, so that the sequence has no gap
  */
-public record FiledLetter(UUID id, UUID initiative, LetterDirection direction, String number, LocalDate day, String party, String subject, List<String> files, boolean annulled) {
+public record FiledLetter(
+        UUID id,
+        UUID initiative,
+        LetterDirection direction,
+        String number,
+        LocalDate day,
+        String party,
+        String subject,
+        List<String> files,
+        boolean annulled) {
 
     /** Whether a letter was received or sent. */
-    public enum LetterDirection { INCOMING, OUTGOING }
+    public enum LetterDirection {
+        INCOMING,
+        OUTGOING
+    }
 }

@@ -46,24 +46,34 @@ class LetterRegister {
                         """)
                 .params(id, initiative, form.direction().name(), number, form.day())
                 .params(form.party().strip(), form.subject().strip())
-                .param(Objects.requireNonNullElse(form.files(), List.<String>of()).toArray(String[]::new))
+                .param(Objects.requireNonNullElse(form.files(), List.<String>of())
+                        .toArray(String[]::new))
                 .params(Boolean.TRUE.equals(form.annulled()), actor.person())
-                .query(Correspondence.ROW).single();
+                .query(Correspondence.ROW)
+                .single();
     }
 
     private List<FieldError> duplicateNumber(UUID id, UUID initiative, Answers answers) {
-        return jdbc.sql("SELECT 1 FROM operation_letter WHERE initiative = ? AND id <> ? AND direction = ? AND upper(number) = upper(?)")
-                .params(initiative, id, answers.text("direction").orElse(""), answers.text("number").orElse("").strip())
+        return jdbc.sql(
+                        "SELECT 1 FROM operation_letter WHERE initiative = ? AND id <> ? AND direction = ? AND upper(number) = upper(?)")
+                .params(
+                        initiative,
+                        id,
+                        answers.text("direction").orElse(""),
+                        answers.text("number").orElse("").strip())
                 .query((row, index) -> new FieldError("number", "option", Map.of("kind", "letter-number")))
                 .list();
     }
 
     /** The prefixes stand for <i>entrada</i> and <i>salida</i>. Each year starts at 1. */
     private String nextNumber(UUID initiative, LetterForm form) {
-        String prefix = (form.direction() == LetterDirection.INCOMING ? "E-" : "S-") + form.day().getYear() + "-";
-        BigInteger next = jdbc.sql("SELECT coalesce(max(substring(upper(number), ?)::numeric), 0) + 1 FROM operation_letter WHERE initiative = ?")
+        String prefix = (form.direction() == LetterDirection.INCOMING ? "E-" : "S-")
+                + form.day().getYear() + "-";
+        BigInteger next = jdbc.sql(
+                        "SELECT coalesce(max(substring(upper(number), ?)::numeric), 0) + 1 FROM operation_letter WHERE initiative = ?")
                 .params("^" + prefix + "([0-9]+)$", initiative)
-                .query(BigInteger.class).single();
+                .query(BigInteger.class)
+                .single();
         return String.format(Locale.ROOT, "%s%04d", prefix, next);
     }
 }

@@ -14,7 +14,12 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Changes a goal. Its links remain. */
 @Order(0)
-@CommandRoute(name = "define-goal", summary = "Change a regional goal", page = "/goals/{id}/edit", may = "edit", notice = "goal.saved")
+@CommandRoute(
+        name = "define-goal",
+        summary = "Change a regional goal",
+        page = "/goals/{id}/edit",
+        may = "edit",
+        notice = "goal.saved")
 @CommandForm(title = "goal.edit")
 public class EditGoal implements FormCommand<Goal, Goal>, Edit<Goal> {
 

@@ -33,7 +33,13 @@ public class GoalLinks {
     private final InitiativeAccess access;
     private final Trail trail;
 
-    GoalLinks(JdbcClient jdbc, GoalSubjects subjects, Goals goals, TeamAccess team, InitiativeAccess access, Trail trail) {
+    GoalLinks(
+            JdbcClient jdbc,
+            GoalSubjects subjects,
+            Goals goals,
+            TeamAccess team,
+            InitiativeAccess access,
+            Trail trail) {
         this.jdbc = jdbc;
         this.subjects = subjects;
         this.goals = goals;
@@ -83,7 +89,8 @@ public class GoalLinks {
     }
 
     Permission permission(GoalSubject subject) {
-        return team.permission(subject.initiative()).unless(!subject.counts(), () -> StateMoved.slip("problem.goal-subject-ended"));
+        return team.permission(subject.initiative())
+                .unless(!subject.counts(), () -> StateMoved.slip("problem.goal-subject-ended"));
     }
 
     /** Adds or removes a link, and writes its audit entry. */

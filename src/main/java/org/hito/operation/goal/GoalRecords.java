@@ -44,7 +44,8 @@ class GoalRecords implements RecordDeclaration {
             .audited("goalReference", "reference", Goal::reference)
             .audited("goalRetired", "retired", Goal::retired);
 
-    static final RecordType<GoalLink> LINKS = RecordType.<GoalLink>simple("goal-link", "operation_goal_link", it -> it.subject().initiative())
+    static final RecordType<GoalLink> LINKS = RecordType.<GoalLink>simple(
+                    "goal-link", "operation_goal_link", it -> it.subject().initiative())
             .readableBy(ReadRule.READERS)
             .listedOn("/initiatives/{id}/goals")
             // This path has the id of the subject. Projects and indicators declare their own titles.
@@ -59,7 +60,9 @@ class GoalRecords implements RecordDeclaration {
             .logged("goalCode", it -> it.goal().code())
             .logged("goalSubjectTitle", it -> it.subject().title())
             // The history applies a project's read rule to entries with this field.
-            .logged("project", it -> it.subject().kind() == WorkKind.PROJECT ? it.subject().id() : null);
+            .logged(
+                    "project",
+                    it -> it.subject().kind() == WorkKind.PROJECT ? it.subject().id() : null);
 
     private final Goals goals;
     private final ProjectAccess projects;
@@ -71,17 +74,22 @@ class GoalRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(GOALS.linkedBy("regionalGoal", 100, id -> goals.get(id.toString())), LINKS.liveTable(linkTable()));
+        return List.of(
+                GOALS.linkedBy("regionalGoal", 100, id -> goals.get(id.toString())), LINKS.liveTable(linkTable()));
     }
 
     private LiveTable linkTable() {
         return LiveTable.of(
                         "goal-links",
-                        "operation_goal_link it JOIN operation_goal g ON g.id = it.goal JOIN %s y ON y.id = it.subject".formatted(GoalSubjects.ALL),
+                        "operation_goal_link it JOIN operation_goal g ON g.id = it.goal JOIN %s y ON y.id = it.subject"
+                                .formatted(GoalSubjects.ALL),
                         "/goals/{it.goal}")
                 .where("it.active")
                 .visibleIf(scope -> "CASE y.kind WHEN 'ACTION' THEN %s WHEN 'PROJECT' THEN %s ELSE %s END"
-                        .formatted(YearRecords.seesYear(scope), projects.searchCondition(scope, "y.id"), scope.sees("y.initiative")))
+                        .formatted(
+                                YearRecords.seesYear(scope),
+                                projects.searchCondition(scope, "y.id"),
+                                scope.sees("y.initiative")))
                 .initiative("it.initiative")
                 .reference("goal", "it.goal", "g.title")
                 .text("goalCode", "g.code")

@@ -29,7 +29,8 @@ public class Goals implements SubjectLoader<Goal> {
     static final int MAX_ACTIVE = 50;
 
     /** Sorts by code, with numbers in numerical order: 2 comes before 10. */
-    static final String ORDER = " ORDER BY retired, regexp_replace(regexp_replace(lower(code), '(\\d+)', '00000\\1', 'g'), '0*(\\d{6})', '\\1', 'g') COLLATE \"C\"";
+    static final String ORDER =
+            " ORDER BY retired, regexp_replace(regexp_replace(lower(code), '(\\d+)', '00000\\1', 'g'), '0*(\\d{6})', '\\1', 'g') COLLATE \"C\"";
 
     static final Rows<Goal> ROW = Rows.of(Goal.class);
 
@@ -53,7 +54,9 @@ public class Goals implements SubjectLoader<Goal> {
 
     /** By code, with retired goals last. */
     public List<Goal> all() {
-        return ReadOnce.read(new All(), () -> jdbc.sql("SELECT * FROM operation_goal" + ORDER).query(ROW).list());
+        return ReadOnce.read(new All(), () -> jdbc.sql("SELECT * FROM operation_goal" + ORDER)
+                .query(ROW)
+                .list());
     }
 
     public List<Goal> active() {
@@ -77,7 +80,8 @@ public class Goals implements SubjectLoader<Goal> {
     }
 
     Permission belowLimit() {
-        return Permission.granted().unless(active().size() >= MAX_ACTIVE, () -> StateMoved.slip("problem.goals-limit", MAX_ACTIVE));
+        return Permission.granted()
+                .unless(active().size() >= MAX_ACTIVE, () -> StateMoved.slip("problem.goals-limit", MAX_ACTIVE));
     }
 
     /** Rejects the code of any goal other than this one. */
@@ -105,7 +109,9 @@ public class Goals implements SubjectLoader<Goal> {
 
     /** Changes run one at a time, because the codes and the limit concern the whole list. */
     void lockList() {
-        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('operation.goals'))").query().singleRow();
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('operation.goals'))")
+                .query()
+                .singleRow();
     }
 
     @Override

@@ -45,7 +45,8 @@ public class LinkGoals implements FormCommand<GoalSubject, LinkGoals.LinkedGoals
 
     @Override
     public ChangeLog changes(GoalSubject subject) {
-        return ChangeLog.ofInitiative(subject.initiative(), GoalRecords.LINKED, GoalRecords.UNLINKED).about(subject.id());
+        return ChangeLog.ofInitiative(subject.initiative(), GoalRecords.LINKED, GoalRecords.UNLINKED)
+                .about(subject.id());
     }
 
     /** A retired goal is offered only while it is linked. */
@@ -64,9 +65,12 @@ public class LinkGoals implements FormCommand<GoalSubject, LinkGoals.LinkedGoals
 
     @Override
     public LinkedGoals execute(GoalSubject subject, FormInput input) {
-        List<String> ids = Objects.requireNonNullElse(input.validate(LinkGoalsForm.class).goals(), List.of());
+        List<String> ids =
+                Objects.requireNonNullElse(input.validate(LinkGoalsForm.class).goals(), List.of());
         List<Goal> before = links.of(subject.id());
-        List<Goal> chosen = goals.all().stream().filter(it -> ids.contains(it.id().toString())).toList();
+        List<Goal> chosen = goals.all().stream()
+                .filter(it -> ids.contains(it.id().toString()))
+                .toList();
         before.stream().filter(it -> !chosen.contains(it)).forEach(it -> links.save(subject, it, false));
         chosen.stream().filter(it -> !before.contains(it)).forEach(it -> links.save(subject, it, true));
         return new LinkedGoals(chosen);

@@ -23,7 +23,9 @@ public class RestoreGoal implements ButtonCommand<Goal, Goal> {
 
     @Override
     public Permission permission(Goal goal) {
-        return goals.permission().unless(!goal.retired(), () -> StateMoved.slip("problem.goal-active")).and(goals.belowLimit());
+        return goals.permission()
+                .unless(!goal.retired(), () -> StateMoved.slip("problem.goal-active"))
+                .and(goals.belowLimit());
     }
 
     @Override

@@ -31,7 +31,10 @@ class CommunicationRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("communication", "operation_communication")
-                .liveTable(LiveTable.of("communications", "operation_communication it", "/initiatives/{it.initiative}/communications")
+                .liveTable(LiveTable.of(
+                                "communications",
+                                "operation_communication it",
+                                "/initiatives/{it.initiative}/communications")
                         .files("it.material")
                         .initiative("it.initiative")
                         .text("text", "it.told")

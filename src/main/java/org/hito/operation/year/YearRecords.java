@@ -47,7 +47,8 @@ public class YearRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("operation-year", "operation_year")
-                .liveTable(LiveTable.of("annual-plans", "operation_year it", "/initiatives/{it.initiative}/years/{it.year}")
+                .liveTable(LiveTable.of(
+                                "annual-plans", "operation_year it", "/initiatives/{it.initiative}/years/{it.year}")
                         .visibleIf(scope -> seesYear(scope, "it.initiative"))
                         .initiative("it.initiative")
                         .integer("year", "it.year")
@@ -101,9 +102,7 @@ public class YearRecords implements RecordDeclaration {
     private static String seesYear(SearchScope scope, String initiative) {
         return "%s AND (%s OR NOT %s)"
                 .formatted(
-                        scope.sees(initiative),
-                        scope.worksIn(initiative),
-                        ReaderScope.recusedFromLatest(initiative));
+                        scope.sees(initiative), scope.worksIn(initiative), ReaderScope.recusedFromLatest(initiative));
     }
 
     private static List<Link> links(HistoryEntry entry) {

@@ -17,7 +17,8 @@ public class OrganisationActivities implements RecordDeclaration {
 
     static final String SET = "actor.activities-set";
 
-    static final RecordType<OrganisationActivity> TYPE = RecordType.<OrganisationActivity>communityWide("organisation-activity", "organisation_activity")
+    static final RecordType<OrganisationActivity> TYPE = RecordType.<OrganisationActivity>communityWide(
+                    "organisation-activity", "organisation_activity")
             .shownWithin("/actors/{id}", "id")
             .keepsOrganisation("id")
             .events(SET)
@@ -46,8 +47,11 @@ public class OrganisationActivities implements RecordDeclaration {
 
     public OrganisationActivity of(Organisation organisation) {
         return jdbc.sql("SELECT it.id AS organisation, it.name, codes.* FROM " + WITH_CODES + "WHERE it.id = ?")
-                .param(organisation.id()).query(Rows.of(OrganisationActivity.class)).optional()
-                .orElseGet(() -> new OrganisationActivity(organisation.id(), organisation.name(), CiiuRevision.FOURTH, "", ""));
+                .param(organisation.id())
+                .query(Rows.of(OrganisationActivity.class))
+                .optional()
+                .orElseGet(() ->
+                        new OrganisationActivity(organisation.id(), organisation.name(), CiiuRevision.FOURTH, "", ""));
     }
 
     @Override

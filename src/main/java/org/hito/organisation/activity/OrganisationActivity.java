@@ -11,15 +11,22 @@ import org.hito.form.activity.ActivityCodes;
  *
  * @param otherCodes separated by commas
  */
-public record OrganisationActivity(UUID organisation, String name, CiiuRevision revision, String mainCode, String otherCodes) {
+public record OrganisationActivity(
+        UUID organisation, String name, CiiuRevision revision, String mainCode, String otherCodes) {
 
     /** Colombian adaptations of the classification. A code can mean another activity in each. */
-    public enum CiiuRevision { FOURTH, THIRD }
+    public enum CiiuRevision {
+        FOURTH,
+        THIRD
+    }
 
     /** The codes, the main one first. Hito has class names for the fourth revision only. */
     public List<String> labels() {
         return ActivityCodes.split(mainCode + "," + otherCodes).stream()
-                .map(code -> ActivityClasses.of(code).filter(it -> revision == CiiuRevision.FOURTH).map(ActivityClass::toString).orElse(code))
+                .map(code -> ActivityClasses.of(code)
+                        .filter(it -> revision == CiiuRevision.FOURTH)
+                        .map(ActivityClass::toString)
+                        .orElse(code))
                 .toList();
     }
 }

@@ -25,7 +25,11 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Replaces an organisation's codes. It is a command of its own, so that clients that replace the other data do not erase them. */
-@CommandRoute(name = "set-activity-codes", summary = "Set the CIIU codes of an organisation", page = "/actors/{id}/activity-codes", notice = "activity-codes.saved")
+@CommandRoute(
+        name = "set-activity-codes",
+        summary = "Set the CIIU codes of an organisation",
+        page = "/actors/{id}/activity-codes",
+        notice = "activity-codes.saved")
 @CommandForm(title = "activity-codes.edit")
 public class SetActivityCodes implements FormCommand<Organisation, OrganisationActivity>, Edit<Organisation> {
 
@@ -50,7 +54,10 @@ public class SetActivityCodes implements FormCommand<Organisation, OrganisationA
 
     @Override
     public Permission precondition(Organisation organisation) {
-        return Permission.granted().unless(organisations.mergedInto(organisation.id()).isPresent(), () -> StateMoved.slip("problem.merged-already", organisation.name()));
+        return Permission.granted()
+                .unless(
+                        organisations.mergedInto(organisation.id()).isPresent(),
+                        () -> StateMoved.slip("problem.merged-already", organisation.name()));
     }
 
     @Override
@@ -61,19 +68,32 @@ public class SetActivityCodes implements FormCommand<Organisation, OrganisationA
     @Override
     public FormPrefill prefill(Organisation organisation) {
         OrganisationActivity stored = activities.of(organisation);
-        return FormPrefill.of(JsonNodeFactory.instance.objectNode().put("revision", stored.revision().name()).put("mainCode", stored.mainCode()).put("otherCodes", stored.otherCodes()));
+        return FormPrefill.of(JsonNodeFactory.instance
+                .objectNode()
+                .put("revision", stored.revision().name())
+                .put("mainCode", stored.mainCode())
+                .put("otherCodes", stored.otherCodes()));
     }
 
     @Override
     public OrganisationActivity execute(Organisation organisation, FormInput input) {
-        SetActivityCodesForm form = input.validate(SetActivityCodesForm.class, answers -> Stream.of("mainCode", "otherCodes").flatMap(it -> error(answers, it)).toList());
-        OrganisationActivity set = new OrganisationActivity(organisation.id(), organisation.name(), form.revision(), normalised(form.mainCode()), normalised(form.otherCodes()));
+        SetActivityCodesForm form =
+                input.validate(SetActivityCodesForm.class, answers -> Stream.of("mainCode", "otherCodes")
+                        .flatMap(it -> error(answers, it))
+                        .toList());
+        OrganisationActivity set = new OrganisationActivity(
+                organisation.id(),
+                organisation.name(),
+                form.revision(),
+                normalised(form.mainCode()),
+                normalised(form.otherCodes()));
         jdbc.sql(
                         """
                         INSERT INTO organisation_activity (id, revision, main_code, other_codes) VALUES (?, ?, ?, ?)
                         ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, main_code = excluded.main_code, other_codes = excluded.other_codes
                         """)
-                .params(set.organisation(), set.revision().name(), set.mainCode(), set.otherCodes()).update();
+                .params(set.organisation(), set.revision().name(), set.mainCode(), set.otherCodes())
+                .update();
         trail.record(OrganisationActivities.TYPE.entry(OrganisationActivities.SET, set));
         return set;
     }

@@ -1,7 +1,7 @@
 package org.hito.organisation.contact;
 
-import org.hito.audit.record.ReadRule;
 import java.util.List;
+import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
@@ -20,7 +20,7 @@ class ContactRecords implements RecordDeclaration {
                         "actor.contact-recorded",
                         "actor.earlier-contacts-erased")
                 .events(ReadRule.TEAM, NewsSubscribers.EXPORTED)
-.referencesOrganisation("organisation")
+                .referencesOrganisation("organisation")
                 .address("/contacts/{id}")
                 .titledByNameOf("organisation", "organisation"));
     }

@@ -22,7 +22,8 @@ public class NewsSubscribers {
 
     static final String EXPORTED = "actor.subscribers-exported";
 
-    public record Subscriber(String mail, String name, String organisation, @Nullable String position, LocalDate consentedOn) {}
+    public record Subscriber(
+            String mail, String name, String organisation, @Nullable String position, LocalDate consentedOn) {}
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
@@ -35,7 +36,10 @@ public class NewsSubscribers {
     }
 
     public Permission permission(Initiative initiative) {
-        return Permission.granted().unless(access.sight(initiative) != InitiativeAccess.Sight.TEAM, () -> new NotAllowed("problem.contacts-of-team"));
+        return Permission.granted()
+                .unless(
+                        access.sight(initiative) != InitiativeAccess.Sight.TEAM,
+                        () -> new NotAllowed("problem.contacts-of-team"));
     }
 
     /** Returns each address once, and logs the export. A later withdrawal of the same address, in any organisation, prevails. */
@@ -54,8 +58,11 @@ public class NewsSubscribers {
                         AND NOT EXISTS (SELECT 1 FROM news w WHERE w.mail = n.mail AND w.withdrawn_at >= n.recorded_at)
                         ORDER BY n.mail, n.recorded_at DESC
                         """)
-                .param(initiative).query(Rows.of(Subscriber.class)).list();
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), EXPORTED).with("subscribers", subscribers.size()));
+                .param(initiative)
+                .query(Rows.of(Subscriber.class))
+                .list();
+        trail.record(
+                TrailEntry.of(AuditStream.initiative(initiative), EXPORTED).with("subscribers", subscribers.size()));
         return subscribers;
     }
 }

@@ -78,7 +78,10 @@ class EnrolmentRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("enrolment", "enrolment")
-                .liveTable(LiveTable.of("enrolments", "enrolment it JOIN organisation o ON o.id = it.organisation", "/initiatives/{it.initiative}/enrolments")
+                .liveTable(LiveTable.of(
+                                "enrolments",
+                                "enrolment it JOIN organisation o ON o.id = it.organisation",
+                                "/initiatives/{it.initiative}/enrolments")
                         .initiative("it.initiative")
                         .organisation("it.organisation")
                         .code("chainLink", "it.chain_link", "ChainLink")

@@ -59,7 +59,8 @@ class ContributionRecords implements RecordDeclaration {
                                                 + " AND c.project IS NULL AND it.kind = 'SPENT' AND NOT it.undone",
                                         "it.concept",
                                         "/contributions/{c.id}")
-                                .matching("it.concept || ' ' || coalesce(it.payee, '') || ' ' || coalesce(it.contract_number, '') || ' ' || coalesce(it.invoice_number, '')")
+                                .matching(
+                                        "it.concept || ' ' || coalesce(it.payee, '') || ' ' || coalesce(it.contract_number, '') || ' ' || coalesce(it.invoice_number, '')")
                                 .inInitiative("c.initiative")
                                 .noting("it.payee")
                                 .dated("it.day"))
@@ -260,7 +261,17 @@ class ContributionRecords implements RecordDeclaration {
                                 EXPENSE,
                                 Set.of("actor.contribution-spent"),
                                 List.of(ID),
-                                List.of("moved", "day", "concept", "payee", "documents", RECORDED, AUTHOR, "contractNumber", "invoiceNumber", "budgetLine"),
+                                List.of(
+                                        "moved",
+                                        "day",
+                                        "concept",
+                                        "payee",
+                                        "documents",
+                                        RECORDED,
+                                        AUTHOR,
+                                        "contractNumber",
+                                        "invoiceNumber",
+                                        "budgetLine"),
                                 EACH,
                                 movements(Movement.Kind.SPENT))
                         .since("payee", "documents", RECORDED, "contractNumber", "invoiceNumber", "budgetLine"));

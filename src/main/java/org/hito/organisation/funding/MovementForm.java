@@ -7,7 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /** What recording a receipt or an expense asks for. */
 public record MovementForm(
-        LocalDate day, BigDecimal amount, String concept, @Nullable String payee,
+        LocalDate day,
+        BigDecimal amount,
+        String concept,
+        @Nullable String payee,
         @Nullable String contractNumber,
         @Nullable String invoiceNumber,
-        @Nullable String budgetLine, @Nullable List<String> evidence) {}
+        @Nullable String budgetLine,
+        @Nullable List<String> evidence) {}

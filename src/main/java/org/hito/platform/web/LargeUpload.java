@@ -1,6 +1,5 @@
 package org.hito.platform.web;
 
-
 /**
  * Declare this bean to give a route the limit {@code hito.max-large-upload}. Its handler must stream the file.
  *

@@ -1,9 +1,9 @@
 package org.hito.platform.web;
 
-import org.apache.tomcat.util.http.fileupload.impl.SizeException;
 import org.apache.tomcat.util.http.InvalidParameterException;
 import org.apache.tomcat.util.http.fileupload.impl.FileCountLimitExceededException;
 import org.apache.tomcat.util.http.fileupload.impl.FileSizeLimitExceededException;
+import org.apache.tomcat.util.http.fileupload.impl.SizeException;
 import org.apache.tomcat.util.http.fileupload.impl.SizeLimitExceededException;
 import org.hito.platform.TooLarge;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,8 @@ class RequestLimits {
     RequestLimits(
             @Value("${spring.servlet.multipart.max-request-size}") DataSize maxRequest,
             @Value("${server.tomcat.max-http-form-post-size:2MB}") DataSize maxFormText,
-            @Value("${server.tomcat.max-parameter-count}") int maxParameters, UploadLimits uploads) {
+            @Value("${server.tomcat.max-parameter-count}") int maxParameters,
+            UploadLimits uploads) {
         this.uploads = uploads;
         this.maxRequest = maxRequest;
         this.maxFormText = maxFormText;

@@ -29,8 +29,16 @@ public class UploadLimits extends MultipartConfigElement {
     private final ObjectProvider<LargeUpload> routes;
     private final CurrentActor actor;
 
-    UploadLimits(MultipartProperties standard, @Value("${hito.max-large-upload:500MB}") DataSize largeFile, ObjectProvider<LargeUpload> routes, CurrentActor actor) {
-        super(standard.getLocation(), standard.getMaxFileSize().toBytes(), standard.getMaxRequestSize().toBytes(), (int) standard.getFileSizeThreshold().toBytes());
+    UploadLimits(
+            MultipartProperties standard,
+            @Value("${hito.max-large-upload:500MB}") DataSize largeFile,
+            ObjectProvider<LargeUpload> routes,
+            CurrentActor actor) {
+        super(
+                standard.getLocation(),
+                standard.getMaxFileSize().toBytes(),
+                standard.getMaxRequestSize().toBytes(),
+                (int) standard.getFileSizeThreshold().toBytes());
         this.largeFile = largeFile.toBytes();
         this.routes = routes;
         this.actor = actor;
@@ -60,7 +68,8 @@ public class UploadLimits extends MultipartConfigElement {
     }
 
     private boolean isLargeUpload() {
-        if (!(RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current) || actor.get().person() == null) {
+        if (!(RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current)
+                || actor.get().person() == null) {
             return false;
         }
         String path = Paths.asked(current.getRequest()).replaceFirst("^/api/", "/");

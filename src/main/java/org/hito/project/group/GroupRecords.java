@@ -28,13 +28,14 @@ class GroupRecords implements RecordDeclaration {
                         .visibleIf(GroupRecords::seesGroup)
                         .initiative("it.initiative")
                         .text("name", "it.theme")
-                        .integer("members", "(SELECT count(*) FROM project_group_member m WHERE m.working_group = it.id)")
+                        .integer(
+                                "members",
+                                "(SELECT count(*) FROM project_group_member m WHERE m.working_group = it.id)")
                         .flag("active", "it.closed_at IS NULL")
                         .time("formedAt", "it.formed_at"))
                 .readableBy(READERS)
-                .searchable(
-                        Searchable.of("group", "project_group it", "it.theme", "/groups/{it.id}")
-                                .visibleIf(GroupRecords::seesGroup))
+                .searchable(Searchable.of("group", "project_group it", "it.theme", "/groups/{it.id}")
+                        .visibleIf(GroupRecords::seesGroup))
                 .events("project.group-changed", "project.group-closed", "project.group-formed")
                 .ownedBy("initiative")
                 .page("/groups/{id}")

@@ -133,7 +133,8 @@ class ProjectRecords implements RecordDeclaration {
                                         "project_spending it JOIN project p ON p.id = it.project",
                                         "it.concept",
                                         "/projects/{p.id}")
-                                .matching("it.concept || ' ' || coalesce(it.payee, '') || ' ' || coalesce(it.contract_number, '') || ' ' || coalesce(it.invoice_number, '')")
+                                .matching(
+                                        "it.concept || ' ' || coalesce(it.payee, '') || ' ' || coalesce(it.contract_number, '') || ' ' || coalesce(it.invoice_number, '')")
                                 .inInitiative("p.initiative")
                                 .noting("it.payee")
                                 .dated("it.spent_on")
@@ -444,9 +445,9 @@ class ProjectRecords implements RecordDeclaration {
                                         "spentOn",
                                         "documents",
                                         "spentFor",
-                                "contractNumber",
-                                "invoiceNumber",
-                                "budgetLine",
+                                        "contractNumber",
+                                        "invoiceNumber",
+                                        "budgetLine",
                                         "recordedAt",
                                         AUTHOR),
                                 EACH,
@@ -458,7 +459,16 @@ class ProjectRecords implements RecordDeclaration {
                                 SPENDING,
                                 Set.of("actor.contribution-spent"),
                                 List.of("contribution"),
-                                List.of("moved", "concept", "day", "documents", "recordedAt", "contractNumber", "invoiceNumber", "budgetLine", AUTHOR),
+                                List.of(
+                                        "moved",
+                                        "concept",
+                                        "day",
+                                        "documents",
+                                        "recordedAt",
+                                        "contractNumber",
+                                        "invoiceNumber",
+                                        "budgetLine",
+                                        AUTHOR),
                                 SOME,
                                 spendings("contribution IS NOT NULL", "s.amount AS moved, s.spent_on AS day"))
                         .since("documents", "recordedAt", "contractNumber", "invoiceNumber", "budgetLine"));

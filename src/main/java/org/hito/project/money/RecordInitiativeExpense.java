@@ -46,10 +46,27 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
 
     /** An expense with the contribution and the project that it was charged to. At least one of them is set. */
     public record RecordedExpense(
-            BigDecimal amount, String currency, @Nullable UUID contribution, @Nullable UUID project, @Nullable String contractNumber, @Nullable String invoiceNumber, @Nullable String budgetLine) {
+            BigDecimal amount,
+            String currency,
+            @Nullable UUID contribution,
+            @Nullable UUID project,
+            @Nullable String contractNumber,
+            @Nullable String invoiceNumber,
+            @Nullable String budgetLine) {
 
-        static RecordedExpense of(RecordInitiativeExpenseForm form, String currency, @Nullable UUID contribution, @Nullable UUID project) {
-            return new RecordedExpense(form.amount(), currency, contribution, project, form.contractNumber(), form.invoiceNumber(), form.budgetLine());
+        static RecordedExpense of(
+                RecordInitiativeExpenseForm form,
+                String currency,
+                @Nullable UUID contribution,
+                @Nullable UUID project) {
+            return new RecordedExpense(
+                    form.amount(),
+                    currency,
+                    contribution,
+                    project,
+                    form.contractNumber(),
+                    form.invoiceNumber(),
+                    form.budgetLine());
         }
     }
 

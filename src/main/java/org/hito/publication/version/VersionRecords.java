@@ -44,7 +44,10 @@ class VersionRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("publication", "publication_version")
-                .liveTable(LiveTable.of("public-pages", "publication_version it", "/initiatives/{it.initiative}/publications/{it.number}")
+                .liveTable(LiveTable.of(
+                                "public-pages",
+                                "publication_version it",
+                                "/initiatives/{it.initiative}/publications/{it.number}")
                         .visibleIf(scope -> scope.worksIn("it.initiative"))
                         .initiative("it.initiative")
                         .integer("number", "it.number")

@@ -7,13 +7,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The numbers of an extract that can become measurements. */
 enum BaseMetric {
-    FIRMS, PARTICIPATING, PERCENT, NEW_FIRMS, CLOSED_FIRMS;
+    FIRMS,
+    PARTICIPATING,
+    PERCENT,
+    NEW_FIRMS,
+    CLOSED_FIRMS;
 
     Optional<BigDecimal> of(RegisterExtract extract) {
         return switch (this) {
             case FIRMS -> count(extract.firms());
             case PARTICIPATING -> count(extract.participating());
-            case PERCENT -> Optional.ofNullable(extract.shareOf(extract.participating())).map(it -> it.movePointRight(2).setScale(2, RoundingMode.HALF_UP));
+            case PERCENT ->
+                Optional.ofNullable(extract.shareOf(extract.participating()))
+                        .map(it -> it.movePointRight(2).setScale(2, RoundingMode.HALF_UP));
             case NEW_FIRMS -> count(extract.newFirms());
             case CLOSED_FIRMS -> count(extract.closedFirms());
         };

@@ -18,7 +18,8 @@ class BusinessBaseRecords implements RecordDeclaration {
     static final String DIGEST = "encode(sha256(convert_to(nits::text || cancelled::text, 'UTF8')), 'hex')";
 
     /** An initiative has one row, which has the initiative's id. */
-    static final RecordType<ClusterScope> SCOPE = RecordType.simple("cluster-scope", "results_cluster_scope", ClusterScope::initiative)
+    static final RecordType<ClusterScope> SCOPE = RecordType.simple(
+                    "cluster-scope", "results_cluster_scope", ClusterScope::initiative)
             .readableBy(ReadRule.READERS)
             .shownWithin(BusinessBases.PAGE, "initiative")
             .liveTable("cluster-codes")
@@ -27,12 +28,18 @@ class BusinessBaseRecords implements RecordDeclaration {
             .audited("baseCodes", "codes", ClusterScope::codes)
             .audited("baseChambers", "chambers", ClusterScope::chambers);
 
-    static final RecordType<RegisterExtract> EXTRACT = RecordType.simple("register-extract", "results_extract", RegisterExtract::initiative)
+    static final RecordType<RegisterExtract> EXTRACT = RecordType.simple(
+                    "register-extract", "results_extract", RegisterExtract::initiative)
             .readableBy(ReadRule.READERS)
             .listedOn(BusinessBases.PAGE)
             .address("/extracts/{id}")
             .titledBy("source")
-            .searchable(Searchable.of("business-base", "results_extract it", "it.source", "/initiatives/{it.initiative}/business-base").dated("it.as_of"))
+            .searchable(Searchable.of(
+                            "business-base",
+                            "results_extract it",
+                            "it.source",
+                            "/initiatives/{it.initiative}/business-base")
+                    .dated("it.as_of"))
             .liveTable("business-base")
             .events(LOADED, COMPARED, WITHDRAWN)
             .identifiedBy("registerExtract", RegisterExtract::id)
@@ -52,7 +59,8 @@ class BusinessBaseRecords implements RecordDeclaration {
             .audited("baseNewFirms", "new_firms", RegisterExtract::newFirms)
             .audited("baseClosedFirms", "closed_firms", RegisterExtract::closedFirms)
             .audited("baseWithdrawn", "withdrawn", RegisterExtract::withdrawn)
-            .audited("baseDigest", "CASE WHEN digest = " + DIGEST + " THEN digest ELSE '' END", RegisterExtract::digest);
+            .audited(
+                    "baseDigest", "CASE WHEN digest = " + DIGEST + " THEN digest ELSE '' END", RegisterExtract::digest);
 
     @Override
     public List<RecordType<?>> recordTypes() {

@@ -38,7 +38,12 @@ public class BusinessBases implements SubjectLoader<RegisterExtract> {
     private final Organisations organisations;
     private final TeamAccess team;
 
-    BusinessBases(JdbcClient jdbc, ExtractTable table, Participation participation, Organisations organisations, TeamAccess team) {
+    BusinessBases(
+            JdbcClient jdbc,
+            ExtractTable table,
+            Participation participation,
+            Organisations organisations,
+            TeamAccess team) {
         this.jdbc = jdbc;
         this.table = table;
         this.participation = participation;
@@ -57,25 +62,44 @@ public class BusinessBases implements SubjectLoader<RegisterExtract> {
         List<RegisterExtract> extracts = table.of(initiative.id());
         RegisterExtract extract = extracts.stream().filter(chosen).findFirst().orElse(null);
         if (extract == null) {
-            return new BusinessBase(null, null, null, null, null, null, participants.size(), scope, false, List.of(), extracts);
+            return new BusinessBase(
+                    null, null, null, null, null, null, participants.size(), scope, false, List.of(), extracts);
         }
         ExtractTable.Matches matches = table.match(extract, nits(participants));
         int participating = matches.active().size();
-        return new BusinessBase(extract.firms(), participating, extract.shareOf(participating), extract.asOf(), extract.newFirms(), extract.closedFirms(), participants.size(), scope, !scope.selectsSameAs(extract.scope()),
-                team.readsConfidential(initiative.id()) ? outside(participants, matches) : List.of(), extracts);
+        return new BusinessBase(
+                extract.firms(),
+                participating,
+                extract.shareOf(participating),
+                extract.asOf(),
+                extract.newFirms(),
+                extract.closedFirms(),
+                participants.size(),
+                scope,
+                !scope.selectsSameAs(extract.scope()),
+                team.readsConfidential(initiative.id()) ? outside(participants, matches) : List.of(),
+                extracts);
     }
 
     ClusterScope scope(Initiative initiative) {
-        return jdbc.sql("SELECT * FROM results_cluster_scope WHERE initiative = ?").param(initiative.id()).query(Rows.of(ClusterScope.class)).optional()
+        return jdbc.sql("SELECT * FROM results_cluster_scope WHERE initiative = ?")
+                .param(initiative.id())
+                .query(Rows.of(ClusterScope.class))
+                .optional()
                 .orElseGet(() -> new ClusterScope(initiative.id(), initiative.economicActivity(), ""));
     }
 
     List<Organisation> participants(UUID initiative) {
-        return organisations.known(participation.firms(initiative).stream().map(RegisteredActor::organisation).collect(Collectors.toSet()));
+        return organisations.known(participation.firms(initiative).stream()
+                .map(RegisteredActor::organisation)
+                .collect(Collectors.toSet()));
     }
 
     static Set<Long> nits(List<Organisation> firms) {
-        return firms.stream().flatMap(it -> Stream.ofNullable(it.taxId())).map(FirmCounter::number).collect(Collectors.toSet());
+        return firms.stream()
+                .flatMap(it -> Stream.ofNullable(it.taxId()))
+                .map(FirmCounter::number)
+                .collect(Collectors.toSet());
     }
 
     private static List<FirmOutsideBase> outside(List<Organisation> participants, ExtractTable.Matches matches) {
@@ -87,7 +111,8 @@ public class BusinessBases implements SubjectLoader<RegisterExtract> {
                 outside.add(new FirmOutsideBase(firm.id(), firm.name(), OutsideReason.NO_NIT));
             } else if (!active.contains(FirmCounter.number(nit))) {
                 boolean cancelled = matches.cancelled().contains(FirmCounter.number(nit));
-                outside.add(new FirmOutsideBase(firm.id(), firm.name(), cancelled ? OutsideReason.CANCELLED : OutsideReason.NOT_LISTED));
+                outside.add(new FirmOutsideBase(
+                        firm.id(), firm.name(), cancelled ? OutsideReason.CANCELLED : OutsideReason.NOT_LISTED));
             }
         }
         outside.sort(Comparator.comparing(FirmOutsideBase::reason).thenComparing(FirmOutsideBase::name));

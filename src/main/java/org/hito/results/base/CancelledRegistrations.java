@@ -40,9 +40,11 @@ class CancelledRegistrations implements AboutOrganisation {
                         AND it.id = (SELECT n.id FROM results_extract n WHERE n.initiative = it.initiative AND NOT n.withdrawn
                                      ORDER BY n.as_of DESC, n.number DESC LIMIT 1)
                         AND (SELECT %s FROM initiative_view i WHERE i.id = it.initiative) LIMIT 1
-                        """.formatted(InitiativeAccess.SEEN)))
+                        """
+                                .formatted(InitiativeAccess.SEEN)))
                 .param("nit", FirmCounter.number(nit))
-                .query((row, index) -> Message.of("base.cancelled.sign", moments.day(row.getObject(1, LocalDate.class))).in(texts))
+                .query((row, index) -> Message.of("base.cancelled.sign", moments.day(row.getObject(1, LocalDate.class)))
+                        .in(texts))
                 .list();
     }
 }

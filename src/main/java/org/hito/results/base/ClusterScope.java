@@ -17,11 +17,18 @@ import org.hito.platform.PlainName;
 public record ClusterScope(UUID initiative, String codes, String chambers) {
 
     public List<ActivityClass> classes() {
-        return ActivityCodes.split(codes).stream().flatMap(it -> ActivityClasses.below(it).stream()).distinct().toList();
+        return ActivityCodes.split(codes).stream()
+                .flatMap(it -> ActivityClasses.below(it).stream())
+                .distinct()
+                .toList();
     }
 
     List<String> chamberWords() {
-        return Stream.of(chambers.split("[,;]")).map(PlainName::of).filter(it -> !it.isEmpty()).sorted().toList();
+        return Stream.of(chambers.split("[,;]"))
+                .map(PlainName::of)
+                .filter(it -> !it.isEmpty())
+                .sorted()
+                .toList();
     }
 
     boolean selectsSameAs(ClusterScope other) {

@@ -24,7 +24,12 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Names the codes and chambers by which the next extracts are counted. */
-@CommandRoute(name = "define-cluster-codes", summary = "Name the CIIU codes and the chambers of a cluster", page = "/initiatives/{id}/business-base/codes", back = BusinessBases.PAGE, notice = "base.codes.saved")
+@CommandRoute(
+        name = "define-cluster-codes",
+        summary = "Name the CIIU codes and the chambers of a cluster",
+        page = "/initiatives/{id}/business-base/codes",
+        back = BusinessBases.PAGE,
+        notice = "base.codes.saved")
 @CommandForm(title = "base.codes")
 public class DefineClusterCodes implements FormCommand<Initiative, ClusterScope>, Edit<Initiative> {
 
@@ -55,19 +60,28 @@ public class DefineClusterCodes implements FormCommand<Initiative, ClusterScope>
     @Override
     public FormPrefill prefill(Initiative initiative) {
         ClusterScope scope = bases.scope(initiative);
-        return FormPrefill.of(JsonNodeFactory.instance.objectNode().put("codes", scope.codes()).put("chambers", scope.chambers()));
+        return FormPrefill.of(JsonNodeFactory.instance
+                .objectNode()
+                .put("codes", scope.codes())
+                .put("chambers", scope.chambers()));
     }
 
     @Override
     public ClusterScope execute(Initiative initiative, FormInput input) {
-        DefineClusterCodesForm form = input.validate(DefineClusterCodesForm.class, answers -> answers.text("codes").map(it -> errors(it, initiative)).orElse(List.of()));
-        ClusterScope scope = new ClusterScope(initiative.id(), String.join(", ", new TreeSet<>(ActivityCodes.split(form.codes()))), Objects.requireNonNullElse(form.chambers(), "").strip());
+        DefineClusterCodesForm form = input.validate(DefineClusterCodesForm.class, answers -> answers.text("codes")
+                .map(it -> errors(it, initiative))
+                .orElse(List.of()));
+        ClusterScope scope = new ClusterScope(
+                initiative.id(),
+                String.join(", ", new TreeSet<>(ActivityCodes.split(form.codes()))),
+                Objects.requireNonNullElse(form.chambers(), "").strip());
         jdbc.sql(
                         """
                         INSERT INTO results_cluster_scope (id, initiative, codes, chambers) VALUES (:initiative, :initiative, :codes, :chambers)
                         ON CONFLICT (initiative) DO UPDATE SET codes = excluded.codes, chambers = excluded.chambers
                         """)
-                .paramSource(scope).update();
+                .paramSource(scope)
+                .update();
         trail.record(BusinessBaseRecords.SCOPE.entry(BusinessBaseRecords.DEFINED, scope));
         return scope;
     }
@@ -76,11 +90,14 @@ public class DefineClusterCodes implements FormCommand<Initiative, ClusterScope>
     private static List<FieldError> errors(String typed, Initiative initiative) {
         List<String> codes = ActivityCodes.split(typed);
         String unknown = codes.stream()
-                .filter(it -> !it.equals(initiative.economicActivity()) && (it.length() < 2 || ActivityClasses.below(it).isEmpty()))
+                .filter(it -> !it.equals(initiative.economicActivity())
+                        && (it.length() < 2 || ActivityClasses.below(it).isEmpty()))
                 .collect(Collectors.joining(", "));
         if (codes.isEmpty()) {
             return List.of(FieldError.of("codes", "required"));
         }
-        return unknown.isEmpty() ? List.of() : List.of(new FieldError("codes", "option", Map.of("kind", "cluster-codes", "actual", unknown)));
+        return unknown.isEmpty()
+                ? List.of()
+                : List.of(new FieldError("codes", "option", Map.of("kind", "cluster-codes", "actual", unknown)));
     }
 }

@@ -1,5 +1,9 @@
 package org.hito.results.base;
 
-
 /** The columns of an extract that the count reads. */
-enum ExtractColumn { NIT, STATUS, ACTIVITY, CHAMBER }
+enum ExtractColumn {
+    NIT,
+    STATUS,
+    ACTIVITY,
+    CHAMBER
+}

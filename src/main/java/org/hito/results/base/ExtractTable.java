@@ -41,16 +41,28 @@ class ExtractTable {
 
     /** The extracts that were not withdrawn, the newest first. */
     List<RegisterExtract> of(UUID initiative) {
-        return jdbc.sql("SELECT " + COLUMNS + "FROM results_extract WHERE initiative = ? AND NOT withdrawn ORDER BY as_of DESC, number DESC").param(initiative).query(ROW).list();
+        return jdbc.sql(
+                        "SELECT " + COLUMNS
+                                + "FROM results_extract WHERE initiative = ? AND NOT withdrawn ORDER BY as_of DESC, number DESC")
+                .param(initiative)
+                .query(ROW)
+                .list();
     }
 
     Optional<RegisterExtract> find(UUID id) {
-        return jdbc.sql("SELECT " + COLUMNS + "FROM results_extract WHERE id = ? AND NOT withdrawn").param(id).query(ROW).optional();
+        return jdbc.sql("SELECT " + COLUMNS + "FROM results_extract WHERE id = ? AND NOT withdrawn")
+                .param(id)
+                .query(ROW)
+                .optional();
     }
 
     Matches match(RegisterExtract extract, Set<Long> nits) {
-        return jdbc.sql("SELECT ARRAY(SELECT unnest(?::bigint[]) INTERSECT SELECT unnest(nits)) AS active, cancelled FROM results_extract WHERE id = ?")
-                .param(nits.toArray(Long[]::new)).param(extract.id()).query(Rows.of(Matches.class)).single();
+        return jdbc.sql(
+                        "SELECT ARRAY(SELECT unnest(?::bigint[]) INTERSECT SELECT unnest(nits)) AS active, cancelled FROM results_extract WHERE id = ?")
+                .param(nits.toArray(Long[]::new))
+                .param(extract.id())
+                .query(Rows.of(Matches.class))
+                .single();
     }
 
     UUID add(ClusterScope scope, LocalDate asOf, String source, FirmCounter.Count count, long participating) {
@@ -61,12 +73,14 @@ class ExtractTable {
                         SELECT ?, ?, (SELECT count(*) + 1 FROM results_extract WHERE initiative = ?), ?, ?, ?, ?, ?, ?, ?, ?, ?,
                                cardinality(nits), ?, NULL, NULL, NULL, false, %2$s, nits, cancelled
                         FROM (SELECT ?::bigint[] AS nits, ?::bigint[] AS cancelled) counted RETURNING %1$s
-                        """.formatted(COLUMNS, BusinessBaseRecords.DIGEST))
+                        """
+                                .formatted(COLUMNS, BusinessBaseRecords.DIGEST))
                 .params(UUID.randomUUID(), scope.initiative(), scope.initiative(), asOf, source)
                 .params(scope.codes(), scope.chambers(), count.chambers())
                 .params(count.rows(), count.withoutNit(), count.withoutCode(), count.otherStatus())
                 .params(participating, count.nits(), count.cancelled())
-                .query(ROW).single();
+                .query(ROW)
+                .single();
         trail.record(BusinessBaseRecords.EXTRACT.entry(BusinessBaseRecords.LOADED, added));
         compareAround(added);
         return added.id();
@@ -74,7 +88,11 @@ class ExtractTable {
 
     RegisterExtract withdraw(RegisterExtract extract) {
         locks.lock(extract.initiative());
-        RegisterExtract withdrawn = jdbc.sql("UPDATE results_extract SET withdrawn = true WHERE id = ? RETURNING " + COLUMNS).param(extract.id()).query(ROW).single();
+        RegisterExtract withdrawn = jdbc.sql(
+                        "UPDATE results_extract SET withdrawn = true WHERE id = ? RETURNING " + COLUMNS)
+                .param(extract.id())
+                .query(ROW)
+                .single();
         trail.record(BusinessBaseRecords.EXTRACT.entry(BusinessBaseRecords.WITHDRAWN, withdrawn));
         compareAround(withdrawn);
         return withdrawn;
@@ -82,9 +100,14 @@ class ExtractTable {
 
     /** Extracts can be loaded in any order, so adding or withdrawing one also changes what the next is compared with. */
     private void compareAround(RegisterExtract changed) {
-        NavigableSet<RegisterExtract> series = new TreeSet<>(Comparator.comparing(RegisterExtract::asOf).thenComparingInt(RegisterExtract::number));
-        of(changed.initiative()).stream().filter(it -> it.scope().selectsSameAs(changed.scope())).forEach(series::add);
-        series.tailSet(changed).stream().limit(changed.withdrawn() ? 1 : 2).forEach(it -> compare(it, series.lower(it)));
+        NavigableSet<RegisterExtract> series =
+                new TreeSet<>(Comparator.comparing(RegisterExtract::asOf).thenComparingInt(RegisterExtract::number));
+        of(changed.initiative()).stream()
+                .filter(it -> it.scope().selectsSameAs(changed.scope()))
+                .forEach(series::add);
+        series.tailSet(changed).stream()
+                .limit(changed.withdrawn() ? 1 : 2)
+                .forEach(it -> compare(it, series.lower(it)));
     }
 
     private void compare(RegisterExtract extract, @Nullable RegisterExtract previous) {
@@ -98,8 +121,12 @@ class ExtractTable {
                           LATERAL (SELECT count(*) AS firms FROM (SELECT unnest(p.nits) INTERSECT SELECT unnest(it.nits)) common) kept
                           WHERE p.id = ?::uuid)
                         WHERE it.id = ? RETURNING
-                        """ + COLUMNS)
-                .param(previous == null ? null : previous.id()).param(extract.id()).query(ROW).single();
+                        """
+                                + COLUMNS)
+                .param(previous == null ? null : previous.id())
+                .param(extract.id())
+                .query(ROW)
+                .single();
         trail.record(BusinessBaseRecords.EXTRACT.entry(BusinessBaseRecords.COMPARED, compared));
     }
 }

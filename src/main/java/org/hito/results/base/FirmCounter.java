@@ -30,7 +30,8 @@ final class FirmCounter implements Consumer<Function<ExtractColumn, String>> {
      * @param cancelled participants with a cancelled row and no active one, whatever their code and chamber
      * @param chambers the number of chambers among the counted rows
      */
-    record Count(long[] nits, long[] cancelled, int chambers, int rows, int withoutNit, int withoutCode, int otherStatus) {}
+    record Count(
+            long[] nits, long[] cancelled, int chambers, int rows, int withoutNit, int withoutCode, int otherStatus) {}
 
     private final ClusterScope scope;
     private final List<String> codes;
@@ -58,7 +59,9 @@ final class FirmCounter implements Consumer<Function<ExtractColumn, String>> {
     }
 
     Set<ExtractColumn> requiredColumns() {
-        return chambers.isEmpty() ? EnumSet.complementOf(EnumSet.of(ExtractColumn.CHAMBER)) : EnumSet.allOf(ExtractColumn.class);
+        return chambers.isEmpty()
+                ? EnumSet.complementOf(EnumSet.of(ExtractColumn.CHAMBER))
+                : EnumSet.allOf(ExtractColumn.class);
     }
 
     @Override
@@ -70,7 +73,8 @@ final class FirmCounter implements Consumer<Function<ExtractColumn, String>> {
         if (nit.isEmpty()) {
             withoutNit++;
         } else if (active || status.contains("cancel")) {
-            nit.filter(participants::contains).ifPresent(it -> activeByParticipant.merge(it, active, Boolean::logicalOr));
+            nit.filter(participants::contains)
+                    .ifPresent(it -> activeByParticipant.merge(it, active, Boolean::logicalOr));
             classify(nit.get(), active, row);
         } else {
             otherStatus++;
@@ -110,10 +114,17 @@ final class FirmCounter implements Consumer<Function<ExtractColumn, String>> {
         if (!chamberFound) {
             throw new BadInput("problem.extract-no-chamber", scope.chambers());
         }
-        long[] cancelled = activeByParticipant.entrySet().stream().filter(it -> !it.getValue()).mapToLong(Map.Entry::getKey).sorted().toArray();
+        long[] cancelled = activeByParticipant.entrySet().stream()
+                .filter(it -> !it.getValue())
+                .mapToLong(Map.Entry::getKey)
+                .sorted()
+                .toArray();
         long[] sorted = nits.build().sorted().toArray();
         // LongStream.distinct would box every number.
-        long[] distinct = IntStream.range(0, sorted.length).filter(it -> it == 0 || sorted[it] != sorted[it - 1]).mapToLong(it -> sorted[it]).toArray();
+        long[] distinct = IntStream.range(0, sorted.length)
+                .filter(it -> it == 0 || sorted[it] != sorted[it - 1])
+                .mapToLong(it -> sorted[it])
+                .toArray();
         return new Count(distinct, cancelled, chambersCounted.size(), rows, withoutNit, withoutCode, otherStatus);
     }
 }

@@ -1,6 +1,5 @@
 package org.hito.results.base;
 
-import org.hito.spreadsheet.upload.StreamedImports;
 import java.time.LocalDate;
 import java.util.Objects;
 import java.util.Set;
@@ -11,6 +10,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.file.FileNames;
+import org.hito.spreadsheet.upload.StreamedImports;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.Resource;
 import org.springframework.stereotype.Component;
@@ -30,7 +30,13 @@ public class LoadExtract {
     private final CommunityCalendar calendar;
     private final TransactionTemplate transaction;
 
-    LoadExtract(BusinessBases bases, ExtractTable table, StreamedImports imports, TeamAccess team, CommunityCalendar calendar, TransactionTemplate transaction) {
+    LoadExtract(
+            BusinessBases bases,
+            ExtractTable table,
+            StreamedImports imports,
+            TeamAccess team,
+            CommunityCalendar calendar,
+            TransactionTemplate transaction) {
         this.bases = bases;
         this.table = table;
         this.imports = imports;
@@ -60,7 +66,8 @@ public class LoadExtract {
         FirmCounter counter = new FirmCounter(scope, participants);
         imports.read(name, file, ExtractColumn.class, counter.requiredColumns(), counter);
         FirmCounter.Count count = counter.result();
-        long participating = LongStream.of(count.nits()).filter(participants::contains).count();
+        long participating =
+                LongStream.of(count.nits()).filter(participants::contains).count();
         return Objects.requireNonNull(transaction.execute(status -> {
             team.permission(initiative.id()).require();
             UUID id = table.add(scope, day, named, count, participating);

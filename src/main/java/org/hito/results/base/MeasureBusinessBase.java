@@ -27,7 +27,12 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Records a number of an extract as a measurement of a cluster indicator, with the extract's source and date. */
-@CommandRoute(name = "measure-business-base", summary = "Record a number of an extract as a cluster measurement", page = "/extracts/{id}/measurements", status = HttpStatus.CREATED, notice = "results.measurements.noted")
+@CommandRoute(
+        name = "measure-business-base",
+        summary = "Record a number of an extract as a cluster measurement",
+        page = "/extracts/{id}/measurements",
+        status = HttpStatus.CREATED,
+        notice = "results.measurements.noted")
 @CommandForm(title = "base.measure")
 public class MeasureBusinessBase implements FormCommand<RegisterExtract, Measurement> {
 
@@ -39,7 +44,8 @@ public class MeasureBusinessBase implements FormCommand<RegisterExtract, Measure
     private final Amounts amounts;
     private final MessageSource texts;
 
-    MeasureBusinessBase(Indicators indicators, FormCommands commands, TeamAccess team, Amounts amounts, MessageSource texts) {
+    MeasureBusinessBase(
+            Indicators indicators, FormCommands commands, TeamAccess team, Amounts amounts, MessageSource texts) {
         this.indicators = indicators;
         this.commands = commands;
         this.team = team;
@@ -54,13 +60,17 @@ public class MeasureBusinessBase implements FormCommand<RegisterExtract, Measure
 
     @Override
     public Permission precondition(RegisterExtract extract) {
-        return Permission.granted().unless(indicatorsFor(extract).isEmpty(), () -> StateMoved.slip("problem.extract-no-indicator"));
+        return Permission.granted()
+                .unless(indicatorsFor(extract).isEmpty(), () -> StateMoved.slip("problem.extract-no-indicator"));
     }
 
     @Override
     public FormPrefill prefill(RegisterExtract extract) {
         List<FormOption> metrics = Stream.of(BaseMetric.values())
-                .flatMap(it -> it.of(extract).map(value -> new FormOption(it.name(), Message.of(it).in(texts) + ": " + amounts.of(value))).stream())
+                .flatMap(it -> it
+                        .of(extract)
+                        .map(value -> new FormOption(it.name(), Message.of(it).in(texts) + ": " + amounts.of(value)))
+                        .stream())
                 .toList();
         return new FormPrefill(null, Map.of("metrics", metrics, "indicators", indicatorsFor(extract)));
     }
@@ -68,7 +78,11 @@ public class MeasureBusinessBase implements FormCommand<RegisterExtract, Measure
     @Override
     public Measurement execute(RegisterExtract extract, FormInput input) {
         MeasureBusinessBaseForm form = input.validate(MeasureBusinessBaseForm.class);
-        ObjectNode measurement = JsonNodeFactory.instance.objectNode().put("day", extract.asOf().toString()).put("value", form.metric().of(extract).orElseThrow()).put("source", extract.source());
+        ObjectNode measurement = JsonNodeFactory.instance
+                .objectNode()
+                .put("day", extract.asOf().toString())
+                .put("value", form.metric().of(extract).orElseThrow())
+                .put("source", extract.source());
         return commands.submit(RecordMeasurement.class, UUID.fromString(form.indicator()), measurement);
     }
 

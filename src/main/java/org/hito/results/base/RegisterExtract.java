@@ -14,14 +14,34 @@ import org.jspecify.annotations.Nullable;
  * @param comparedWith the date of the preceding extract with the same codes and chambers
  * @param digest the SHA-256 hash of the stored tax ids
  */
-public record RegisterExtract(UUID id, UUID initiative, int number, LocalDate asOf, String source, String codes, String chambers, int chambersCounted, int rowsRead, int rowsWithoutNit, int rowsWithoutCode, int rowsOtherStatus, int firms, int participating, @Nullable LocalDate comparedWith, @Nullable Integer newFirms, @Nullable Integer closedFirms, boolean withdrawn, String digest) {
+public record RegisterExtract(
+        UUID id,
+        UUID initiative,
+        int number,
+        LocalDate asOf,
+        String source,
+        String codes,
+        String chambers,
+        int chambersCounted,
+        int rowsRead,
+        int rowsWithoutNit,
+        int rowsWithoutCode,
+        int rowsOtherStatus,
+        int firms,
+        int participating,
+        @Nullable LocalDate comparedWith,
+        @Nullable Integer newFirms,
+        @Nullable Integer closedFirms,
+        boolean withdrawn,
+        String digest) {
 
     ClusterScope scope() {
         return new ClusterScope(initiative, codes, chambers);
     }
 
     /** A number of firms as a fraction of the base, or null if the base is empty. */
-    @Nullable BigDecimal shareOf(int some) {
+    @Nullable
+    BigDecimal shareOf(int some) {
         return firms == 0 ? null : BigDecimal.valueOf(some).divide(BigDecimal.valueOf(firms), 6, RoundingMode.HALF_UP);
     }
 }

@@ -7,7 +7,11 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 
 /** Withdraws an extract that was loaded by mistake. */
-@CommandRoute(name = "withdraw-extract", summary = "Withdraw an extract of the mercantile register", page = "/extracts/{id}/withdraw", notice = "base.withdrawn")
+@CommandRoute(
+        name = "withdraw-extract",
+        summary = "Withdraw an extract of the mercantile register",
+        page = "/extracts/{id}/withdraw",
+        notice = "base.withdrawn")
 @Irreversible("confirm.withdraw-extract")
 public class WithdrawExtract implements ButtonCommand<RegisterExtract, RegisterExtract> {
 

@@ -80,8 +80,9 @@ public class Measurements {
     /** The latest measurement of each of these indicators up to a day, by indicator. */
     public Map<UUID, Measurement> latest(Collection<UUID> indicators, LocalDate until) {
         return jdbc
-                .sql("SELECT its.* FROM unnest(CAST(? AS uuid[])) i (id) CROSS JOIN LATERAL (" + COUNTING
-                        + " WHERE m.indicator = i.id AND m.on_day <= ? ORDER BY m.series DESC, m.on_day DESC LIMIT 1) its")
+                .sql(
+                        "SELECT its.* FROM unnest(CAST(? AS uuid[])) i (id) CROSS JOIN LATERAL (" + COUNTING
+                                + " WHERE m.indicator = i.id AND m.on_day <= ? ORDER BY m.series DESC, m.on_day DESC LIMIT 1) its")
                 .params(indicators.toArray(UUID[]::new), until)
                 .query(ROW)
                 .list()

@@ -1,12 +1,12 @@
 package org.hito.spreadsheet.file;
 
-import org.hito.platform.TooLarge;
-import java.nio.CharBuffer;
-import java.io.Reader;
 import java.io.IOException;
+import java.io.Reader;
+import java.nio.CharBuffer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.platform.BadInput;
+import org.hito.platform.TooLarge;
 import org.hito.platform.web.Csv;
 
 /** Reads separated values (RFC 4180). It accepts stray quotes within a cell, but rejects a quote that swallows other cells. */

@@ -1,9 +1,9 @@
 package org.hito.spreadsheet.file;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.hito.platform.BadInput;
 import org.hito.platform.file.TextLetters;
 
@@ -29,11 +29,16 @@ final class CsvText {
 
     /** Decodes one cell that was read as Latin-1, so that a stray byte in a large file affects no other cell. */
     static String ofCell(String raw) {
-        return raw.chars().allMatch(it -> it < 128) ? raw : decoded(raw.getBytes(StandardCharsets.ISO_8859_1)).orElse(raw);
+        return raw.chars().allMatch(it -> it < 128)
+                ? raw
+                : decoded(raw.getBytes(StandardCharsets.ISO_8859_1)).orElse(raw);
     }
 
     private static Optional<String> decoded(byte[] content) {
-        return TextLetters.sure(content).or(() -> OLD.stream().map(it -> new String(content, it)).filter(CsvText::makesWords).findFirst());
+        return TextLetters.sure(content).or(() -> OLD.stream()
+                .map(it -> new String(content, it))
+                .filter(CsvText::makesWords)
+                .findFirst());
     }
 
     private static boolean makesWords(String text) {

@@ -1,8 +1,8 @@
 package org.hito.spreadsheet.file;
 
-import java.util.Optional;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
 import org.apache.commons.compress.archivers.zip.ZipFile;
@@ -109,6 +109,9 @@ public class SheetReader {
     }
 
     static boolean startsLikeSeparatedValues(String head) {
-        return !head.isEmpty() && !BINARY.matcher(head).find() && !NOT_A_TABLE.matcher(head).lookingAt() && !MARKUP.matcher(head).lookingAt();
+        return !head.isEmpty()
+                && !BINARY.matcher(head).find()
+                && !NOT_A_TABLE.matcher(head).lookingAt()
+                && !MARKUP.matcher(head).lookingAt();
     }
 }

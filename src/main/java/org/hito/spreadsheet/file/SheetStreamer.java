@@ -46,11 +46,12 @@ public class SheetStreamer {
         RowCollector rows = new RowCollector(handler, book);
         try {
             byte[] head = firstBytes(file, HEAD);
-            boolean streamed = switch (FileMagic.valueOf(head)) {
-                case OOXML -> streamWorkbook(name, file, book, rows);
-                case UNKNOWN -> streamText(file, head, rows);
-                default -> false;
-            };
+            boolean streamed =
+                    switch (FileMagic.valueOf(head)) {
+                        case OOXML -> streamWorkbook(name, file, book, rows);
+                        case UNKNOWN -> streamText(file, head, rows);
+                        default -> false;
+                    };
             if (streamed) {
                 rows.flush();
             } else {
@@ -83,15 +84,22 @@ public class SheetStreamer {
         return true;
     }
 
-    private static boolean streamWorkbook(String name, Resource file, WorkbookBuilder book, RowCollector rows) throws IOException, XMLStreamException {
-        try (FileChannel copy = temporaryFile(); FileChannel strings = temporaryFile(); InputStream in = file.getInputStream()) {
+    private static boolean streamWorkbook(String name, Resource file, WorkbookBuilder book, RowCollector rows)
+            throws IOException, XMLStreamException {
+        try (FileChannel copy = temporaryFile();
+                FileChannel strings = temporaryFile();
+                InputStream in = file.getInputStream()) {
             in.transferTo(Channels.newOutputStream(copy));
             try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(copy).get()) {
                 if (zip.getEntry(OfficePackage.WORKBOOK) == null) {
                     return false;
                 }
                 SheetReader.requireSafe(OfficePackage.wrong(name, file, OfficePackage.WORKBOOK, MAX_UNPACKED), book);
-                XlsxParser.parse(zip, book, new SpooledStrings(strings, book), (sheet, hidden) -> rows.sheet(hidden, UnaryOperator.identity()));
+                XlsxParser.parse(
+                        zip,
+                        book,
+                        new SpooledStrings(strings, book),
+                        (sheet, hidden) -> rows.sheet(hidden, UnaryOperator.identity()));
                 return true;
             }
         }
@@ -116,6 +124,10 @@ public class SheetStreamer {
     }
 
     private static FileChannel temporaryFile() throws IOException {
-        return FileChannel.open(Files.createTempFile("hito-upload", null), StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+        return FileChannel.open(
+                Files.createTempFile("hito-upload", null),
+                StandardOpenOption.READ,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE);
     }
 }

@@ -1,6 +1,5 @@
 package org.hito.spreadsheet.file;
 
-
 /** The texts that the cells of a workbook refer to by index. */
 interface StringTable {
 

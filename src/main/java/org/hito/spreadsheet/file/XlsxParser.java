@@ -1,6 +1,5 @@
 package org.hito.spreadsheet.file;
 
-import java.util.function.BiFunction;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamException;
@@ -41,7 +41,8 @@ final class XlsxParser {
     private boolean rowHidden;
     private boolean formula;
 
-    private XlsxParser(ZipFile zip, WorkbookBuilder book, StringTable strings, BiFunction<String, Boolean, CellSink> sheets) {
+    private XlsxParser(
+            ZipFile zip, WorkbookBuilder book, StringTable strings, BiFunction<String, Boolean, CellSink> sheets) {
         this.zip = zip;
         this.book = book;
         this.strings = strings;
@@ -53,7 +54,9 @@ final class XlsxParser {
     }
 
     /** @param sheets creates the sink of a sheet from its name and whether it is hidden */
-    static void parse(ZipFile zip, WorkbookBuilder book, StringTable strings, BiFunction<String, Boolean, CellSink> sheets) throws IOException, XMLStreamException {
+    static void parse(
+            ZipFile zip, WorkbookBuilder book, StringTable strings, BiFunction<String, Boolean, CellSink> sheets)
+            throws IOException, XMLStreamException {
         new XlsxParser(zip, book, strings, sheets).readParts();
     }
 

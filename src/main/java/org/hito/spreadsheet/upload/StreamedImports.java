@@ -35,7 +35,8 @@ public class StreamedImports {
      * @param fields their labels and synonyms are the accepted headings; see {@link Vocabulary#of}
      * @param rows receives each row below the headings, as the text of each field
      */
-    public <F extends Enum<F>> void read(String name, Resource file, Class<F> fields, Set<F> required, Consumer<Function<F, String>> rows) {
+    public <F extends Enum<F>> void read(
+            String name, Resource file, Class<F> fields, Set<F> required, Consumer<Function<F, String>> rows) {
         try (ImportProgress.Task task = progress.track(name)) {
             StreamedTable<F> table = new StreamedTable<>(Vocabulary.of(texts, fields), required, rows, task::reach);
             turn.acquireUninterruptibly();
@@ -45,7 +46,12 @@ public class StreamedImports {
                 turn.release();
             }
             if (!table.missing().isEmpty()) {
-                throw new BadInput("problem.sheet-missing-headings", table.missing().stream().map(it -> Message.of(it).in(texts)).collect(Collectors.joining(", ")), Sheet.MOST_TITLES);
+                throw new BadInput(
+                        "problem.sheet-missing-headings",
+                        table.missing().stream()
+                                .map(it -> Message.of(it).in(texts))
+                                .collect(Collectors.joining(", ")),
+                        Sheet.MOST_TITLES);
             }
         }
     }

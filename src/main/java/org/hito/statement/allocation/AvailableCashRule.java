@@ -47,7 +47,8 @@ public final class AvailableCashRule {
         Set<LocalDate> days = new TreeSet<>(flowsByDay.keySet());
         days.addAll(expensesByDay.keySet());
         AvailableCashRule rule = new AvailableCashRule();
-        days.forEach(day -> rule.close(day, flowsByDay.getOrDefault(day, List.of()), expensesByDay.getOrDefault(day, List.of())));
+        days.forEach(day ->
+                rule.close(day, flowsByDay.getOrDefault(day, List.of()), expensesByDay.getOrDefault(day, List.of())));
         return rule.shares;
     }
 
@@ -75,7 +76,11 @@ public final class AvailableCashRule {
             BigDecimal part = latest.amount().min(missing);
             book(new Share(contribution, latest.expense(), day, part.negate()));
             if (part.compareTo(latest.amount()) < 0) {
-                charges.push(new Share(contribution, latest.expense(), latest.day(), latest.amount().subtract(part)));
+                charges.push(new Share(
+                        contribution,
+                        latest.expense(),
+                        latest.day(),
+                        latest.amount().subtract(part)));
             }
             missing = missing.subtract(part);
         }

@@ -19,7 +19,8 @@ final class LargestRemainder {
      * remainders, the first in the map is rounded up.
      */
     static Map<UUID, BigDecimal> split(BigDecimal amount, Map<UUID, BigDecimal> balances) {
-        BigDecimal total = balances.values().stream().filter(it -> it.signum() > 0).reduce(BigDecimal.ZERO, BigDecimal::add);
+        BigDecimal total =
+                balances.values().stream().filter(it -> it.signum() > 0).reduce(BigDecimal.ZERO, BigDecimal::add);
         BigDecimal covered = amount.min(total);
         List<Quota> quotas = balances.entrySet().stream()
                 .filter(it -> it.getValue().signum() > 0)

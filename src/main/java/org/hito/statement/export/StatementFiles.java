@@ -35,7 +35,14 @@ public class StatementFiles {
     private final Logos logos;
     private final Clock clock;
 
-    StatementFiles(StatementLayout layout, StatementText text, PdfPrinter printer, CommunityProfile community, CommunityCalendar calendar, Logos logos, Clock clock) {
+    StatementFiles(
+            StatementLayout layout,
+            StatementText text,
+            PdfPrinter printer,
+            CommunityProfile community,
+            CommunityCalendar calendar,
+            Logos logos,
+            Clock clock) {
         this.layout = layout;
         this.text = text;
         this.printer = printer;
@@ -47,8 +54,8 @@ public class StatementFiles {
 
     /** A file name without extension. */
     public String name(FunderStatement statement) {
-        return PlainName.of(text.get("statement.of", statement.funder().name())).replace(' ', '-')
-                + "-" + Objects.requireNonNullElse(statement.to(), calendar.today());
+        return PlainName.of(text.get("statement.of", statement.funder().name())).replace(' ', '-') + "-"
+                + Objects.requireNonNullElse(statement.to(), calendar.today());
     }
 
     public byte[] pdf(FunderStatement statement, StatementScope scope) {
@@ -59,7 +66,8 @@ public class StatementFiles {
                 "owner", community.name(),
                 "logo", logos.asAddress(community.logo()),
                 "sheet", layout.of(statement, scope));
-        return printer.print(new PdfSheet("statement/statement-paper", values, language, UUID.randomUUID(), clock.instant()));
+        return printer.print(
+                new PdfSheet("statement/statement-paper", values, language, UUID.randomUUID(), clock.instant()));
     }
 
     public byte[] xlsx(FunderStatement statement, StatementScope scope) throws IOException {
@@ -67,7 +75,8 @@ public class StatementFiles {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (Workbook workbook = new Workbook(file, "Hito", "1.0")) {
             String title = text.get("statement.title");
-            XlsxSheet cover = new XlsxSheet(workbook.newWorksheet(title), calendar.zone(), List.of(title, text.get("statement.detail")));
+            XlsxSheet cover = new XlsxSheet(
+                    workbook.newWorksheet(title), calendar.zone(), List.of(title, text.get("statement.detail")));
             for (var fact : content.facts().entrySet()) {
                 cover.add(List.of(fact.getKey(), fact.getValue()));
             }
@@ -80,10 +89,15 @@ public class StatementFiles {
     }
 
     private void write(StatementTable table, Workbook workbook) throws IOException {
-        XlsxSheet sheet = new XlsxSheet(workbook.newWorksheet(table.title()), calendar.zone(), table.columns().stream().map(Column::heading).toList());
+        XlsxSheet sheet = new XlsxSheet(
+                workbook.newWorksheet(table.title()),
+                calendar.zone(),
+                table.columns().stream().map(Column::heading).toList());
         for (int i = 0; i < table.size(); i++) {
             int row = i;
-            sheet.add(table.columns().stream().map(it -> it.cells().get(row).value()).toList());
+            sheet.add(table.columns().stream()
+                    .map(it -> it.cells().get(row).value())
+                    .toList());
         }
         sheet.finish(table.note());
     }

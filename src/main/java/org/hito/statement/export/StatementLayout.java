@@ -23,14 +23,16 @@ public class StatementLayout {
      * @param facts values by label
      * @param warning null unless one of its records is known to differ from the audit log
      */
-    public record Content(String title, Map<String, String> facts, @Nullable String warning, List<StatementTable> tables) {}
+    public record Content(
+            String title, Map<String, String> facts, @Nullable String warning, List<StatementTable> tables) {}
 
     private final StatementText text;
     private final CommunityProfile community;
     private final CommunityCalendar calendar;
     private final KnownDifferences differences;
 
-    StatementLayout(StatementText text, CommunityProfile community, CommunityCalendar calendar, KnownDifferences differences) {
+    StatementLayout(
+            StatementText text, CommunityProfile community, CommunityCalendar calendar, KnownDifferences differences) {
         this.text = text;
         this.community = community;
         this.calendar = calendar;
@@ -40,10 +42,14 @@ public class StatementLayout {
     public Content of(FunderStatement statement, StatementScope scope) {
         Funder funder = statement.funder();
         Map<String, String> facts = new LinkedHashMap<>();
-        facts.put(text.get("statement.funder"), funder.name() + (funder.taxId() == null ? "" : " · NIT " + funder.taxId()));
+        facts.put(
+                text.get("statement.funder"),
+                funder.name() + (funder.taxId() == null ? "" : " · NIT " + funder.taxId()));
         facts.put(text.get("statement.period"), period(scope));
         facts.put(text.get("statement.covers"), coverage(statement, scope));
-        facts.put(text.get("statement.issuer"), text.get("statement.issued", community.name(), text.day(calendar.today())));
+        facts.put(
+                text.get("statement.issuer"),
+                text.get("statement.issued", community.name(), text.day(calendar.today())));
         return new Content(
                 text.get("statement.of", funder.name()),
                 facts,
@@ -52,8 +58,12 @@ public class StatementLayout {
     }
 
     private String period(StatementScope scope) {
-        String end = scope.to() == null ? text.get("statement.period.open") : text.get("statement.period.to", text.day(scope.to()));
-        return scope.from() == null ? text.get("statement.period.start", end) : text.get("statement.period.from", text.day(scope.from()), end);
+        String end = scope.to() == null
+                ? text.get("statement.period.open")
+                : text.get("statement.period.to", text.day(scope.to()));
+        return scope.from() == null
+                ? text.get("statement.period.start", end)
+                : text.get("statement.period.from", text.day(scope.from()), end);
     }
 
     private String coverage(FunderStatement statement, StatementScope scope) {
@@ -71,7 +81,9 @@ public class StatementLayout {
                         statement.contributions().stream().map(it -> "/contributions/" + it.id()),
                         statement.projects().stream().map(it -> "/projects/" + it.id()),
                         statement.initiatives().stream().map(it -> "/initiatives/" + it.id() + "/funding"),
-                        statement.initiatives().stream().flatMap(it -> it.indicators().stream()).map(it -> "/indicators/" + it.id()))
+                        statement.initiatives().stream()
+                                .flatMap(it -> it.indicators().stream())
+                                .map(it -> "/indicators/" + it.id()))
                 .flatMap(pages -> pages)
                 .anyMatch(page -> !differences.on(page).isEmpty());
     }

@@ -38,11 +38,25 @@ final class StatementSections {
         statement.contributions().forEach(it -> labels.put(it.id(), text.get("statement.number", labels.size() + 1)));
         statement.initiatives().forEach(it -> labels.put(it.id(), it.name()));
         statement.projects().forEach(it -> labels.put(it.id(), it.name()));
-        statement.documents().forEach(it -> files.put(it.id().toString(), new Link(it.name(), "/documents/" + it.id())));
+        statement
+                .documents()
+                .forEach(it -> files.put(it.id().toString(), new Link(it.name(), "/documents/" + it.id())));
     }
 
     List<StatementTable> all() {
-        return Stream.of(cash(), inKind(), pledges(), balances(), receipts(), releases(), directExpenses(), shares(), inKindLines(), projects(), firms(), indicators())
+        return Stream.of(
+                        cash(),
+                        inKind(),
+                        pledges(),
+                        balances(),
+                        receipts(),
+                        releases(),
+                        directExpenses(),
+                        shares(),
+                        inKindLines(),
+                        projects(),
+                        firms(),
+                        indicators())
                 .map(TableBuilder::build)
                 .toList();
     }
@@ -64,7 +78,9 @@ final class StatementSections {
     }
 
     private TableBuilder<?> inKind() {
-        return totals("in-kind", statement.inKindTotals()).column("used", Total::spent).column("balance", Total::balance);
+        return totals("in-kind", statement.inKindTotals())
+                .column("used", Total::spent)
+                .column("balance", Total::balance);
     }
 
     private TableBuilder<?> pledges() {
@@ -83,7 +99,11 @@ final class StatementSections {
     }
 
     private TableBuilder<?> balances() {
-        return text.table("balances", statement.contributions().stream().filter(it -> it.inKind() == null).toList())
+        return text.table(
+                        "balances",
+                        statement.contributions().stream()
+                                .filter(it -> it.inKind() == null)
+                                .toList())
                 .column("contribution", this::number)
                 .column("currency", Account::currency)
                 .column("outstanding", Account::outstanding)
@@ -95,11 +115,13 @@ final class StatementSections {
     }
 
     private TableBuilder<?> receipts() {
-        return withEvidence(cashLines("receipts", LineKind.RECEIPT)).column("received", it -> it.child().amount());
+        return withEvidence(cashLines("receipts", LineKind.RECEIPT))
+                .column("received", it -> it.child().amount());
     }
 
     private TableBuilder<?> directExpenses() {
-        return withReferences(cashLines("expenses", LineKind.EXPENSE)).column("amount", it -> it.child().amount());
+        return withReferences(cashLines("expenses", LineKind.EXPENSE))
+                .column("amount", it -> it.child().amount());
     }
 
     private TableBuilder<?> shares() {
@@ -110,8 +132,12 @@ final class StatementSections {
 
     private TableBuilder<?> inKindLines() {
         return withReferences(lines("in-kind-lines", it -> it.parent().inKind() != null))
-                .column("received", it -> it.child().kind() == LineKind.RECEIPT ? it.child().amount() : null)
-                .column("used", it -> it.child().kind() == LineKind.EXPENSE ? it.child().amount() : null);
+                .column(
+                        "received",
+                        it -> it.child().kind() == LineKind.RECEIPT ? it.child().amount() : null)
+                .column(
+                        "used",
+                        it -> it.child().kind() == LineKind.EXPENSE ? it.child().amount() : null);
     }
 
     private TableBuilder<Nested<Account, Line>> cashLines(String name, LineKind kind) {
@@ -132,7 +158,10 @@ final class StatementSections {
     private String concept(Line line) {
         return line.day().equals(line.entry().day())
                 ? line.entry().concept()
-                : text.get(line.amount().signum() < 0 ? "statement.reversal" : "statement.earlier", line.entry().concept(), text.day(line.entry().day()));
+                : text.get(
+                        line.amount().signum() < 0 ? "statement.reversal" : "statement.earlier",
+                        line.entry().concept(),
+                        text.day(line.entry().day()));
     }
 
     private TableBuilder<Nested<Account, Line>> withReferences(TableBuilder<Nested<Account, Line>> lines) {
@@ -143,7 +172,8 @@ final class StatementSections {
     }
 
     private TableBuilder<Nested<Account, Line>> withEvidence(TableBuilder<Nested<Account, Line>> lines) {
-        return lines.column("evidence", it -> evidence(it.child().entry().evidence())).column("currency", it -> it.parent().currency());
+        return lines.column("evidence", it -> evidence(it.child().entry().evidence()))
+                .column("currency", it -> it.parent().currency());
     }
 
     private TableBuilder<?> releases() {
@@ -187,10 +217,13 @@ final class StatementSections {
     }
 
     private Cell evidence(List<String> ids) {
-        return StatementText.links(ids.stream().map(files::get).filter(Objects::nonNull).toList());
+        return StatementText.links(
+                ids.stream().map(files::get).filter(Objects::nonNull).toList());
     }
 
     private static <P, C> List<Nested<P, C>> nested(List<P> parents, Function<P, List<C>> children) {
-        return parents.stream().flatMap(parent -> children.apply(parent).stream().map(it -> new Nested<>(parent, it))).toList();
+        return parents.stream()
+                .flatMap(parent -> children.apply(parent).stream().map(it -> new Nested<>(parent, it)))
+                .toList();
     }
 }

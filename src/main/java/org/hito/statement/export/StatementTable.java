@@ -19,6 +19,8 @@ public record StatementTable(String title, String note, List<Column> columns, in
 
     /** The columns that are not blank in every row. The workbook keeps all, so that formulas can rely on their positions. */
     public List<Column> filled() {
-        return columns.stream().filter(column -> column.cells().stream().anyMatch(it -> it.value() != null)).toList();
+        return columns.stream()
+                .filter(column -> column.cells().stream().anyMatch(it -> it.value() != null))
+                .toList();
     }
 }

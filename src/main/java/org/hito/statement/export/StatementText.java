@@ -69,7 +69,10 @@ class StatementText {
         if (value instanceof LocalDate day) {
             return new Cell(day, day(day), List.of());
         }
-        return new Cell(value, value instanceof BigDecimal amount ? amounts.of(amount) : Objects.toString(value, ""), List.of());
+        return new Cell(
+                value,
+                value instanceof BigDecimal amount ? amounts.of(amount) : Objects.toString(value, ""),
+                List.of());
     }
 
     private static String style(List<Cell> cells) {
@@ -100,7 +103,8 @@ class StatementText {
         }
 
         StatementTable build() {
-            return new StatementTable(get("statement." + name), get("statement." + name + ".note"), columns, rows.size());
+            return new StatementTable(
+                    get("statement." + name), get("statement." + name + ".note"), columns, rows.size());
         }
     }
 }

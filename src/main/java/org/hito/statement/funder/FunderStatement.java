@@ -125,7 +125,8 @@ public record FunderStatement(
 
     /** The results of a whole initiative in the period. They are not attributed to one funder. */
     @Schema(name = "StatementInitiative")
-    public record Outcome(UUID id, String name, int firmsServed, int servicesDelivered, List<IndicatorValue> indicators) {}
+    public record Outcome(
+            UUID id, String name, int firmsServed, int servicesDelivered, List<IndicatorValue> indicators) {}
 
     /** @param value the last measurement up to the end of the period */
     @Schema(name = "StatementIndicator")

@@ -43,7 +43,14 @@ public class FunderStatements implements LoggedReads {
     private final Projects projects;
     private final Moments moments;
 
-    FunderStatements(Funders funders, LedgerQueries queries, InitiativeOutcomes outcomes, InitiativeAccess access, ProjectList projectList, Projects projects, Moments moments) {
+    FunderStatements(
+            Funders funders,
+            LedgerQueries queries,
+            InitiativeOutcomes outcomes,
+            InitiativeAccess access,
+            ProjectList projectList,
+            Projects projects,
+            Moments moments) {
         this.funders = funders;
         this.queries = queries;
         this.outcomes = outcomes;
@@ -92,7 +99,9 @@ public class FunderStatements implements LoggedReads {
             throw new BadInput("problem.statement-too-long", MAX_CONTRIBUTIONS);
         }
         Set<UUID> seen = projectList.seen(ids(pledges, Pledge::project));
-        List<Pledge> readable = pledges.stream().filter(it -> it.project() == null || seen.contains(it.project())).toList();
+        List<Pledge> readable = pledges.stream()
+                .filter(it -> it.project() == null || seen.contains(it.project()))
+                .toList();
         if (readable.isEmpty() && !funders.listedForUser()) {
             throw new NotFound(NOT_FOUND);
         }
@@ -113,15 +122,20 @@ public class FunderStatements implements LoggedReads {
                         project.id(),
                         project.initiative(),
                         project.name(),
-                        (int) project.partners().stream().filter(it -> it.kind() == ActorKind.FIRM).count(),
-                        releases.getOrDefault(project.id(), List.of()).stream().filter(it -> scope.reaches(it.day())).toList(),
+                        (int) project.partners().stream()
+                                .filter(it -> it.kind() == ActorKind.FIRM)
+                                .count(),
+                        releases.getOrDefault(project.id(), List.of()).stream()
+                                .filter(it -> scope.reaches(it.day()))
+                                .toList(),
                         ledger.sharedExpenses(project.id(), scope),
                         ledger.unfunded(project.id(), scope)))
                 .toList();
     }
 
     private static Stream<String> evidence(Account account) {
-        return Stream.concat(account.evidence().stream(), account.lines().stream().flatMap(it -> it.entry().evidence().stream()));
+        return Stream.concat(
+                account.evidence().stream(), account.lines().stream().flatMap(it -> it.entry().evidence().stream()));
     }
 
     private static <T> Set<UUID> ids(List<T> rows, Function<T, @Nullable UUID> id) {

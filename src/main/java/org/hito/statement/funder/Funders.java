@@ -37,19 +37,22 @@ public class Funders {
     /** The funders of the initiatives that the current user works in or audits, by name. */
     public PageOf<Named> page(@Nullable UUID initiative, @Nullable String after) {
         Cursor cursor = Cursor.parse(after, 1);
-        List<Named> rows = access.bindAtWork(jdbc.sql(
-                        """
+        List<Named> rows = access.bindAtWork(
+                        jdbc.sql(
+                                """
                         SELECT o.id, o.name FROM organisation_view o
                         WHERE %s AND EXISTS (
                           SELECT 1 FROM contribution_now c JOIN initiative_view i ON i.id = c.initiative
                           WHERE c.organisation = o.id AND c.withdrawn_at IS NULL AND %s %s) %s
                         ORDER BY o.name_key, o.id LIMIT :rows
                         """
-                                .formatted(
-                                        InitiativeAccess.SEES_ANY,
-                                        InitiativeAccess.SEEN,
-                                        initiative == null ? "" : "AND i.id = :initiative",
-                                        cursor == null ? "" : "AND (o.name_key, o.id) > (SELECT name_key, id FROM organisation_view WHERE id = :after)")))
+                                        .formatted(
+                                                InitiativeAccess.SEES_ANY,
+                                                InitiativeAccess.SEEN,
+                                                initiative == null ? "" : "AND i.id = :initiative",
+                                                cursor == null
+                                                        ? ""
+                                                        : "AND (o.name_key, o.id) > (SELECT name_key, id FROM organisation_view WHERE id = :after)")))
                 .param("initiative", initiative)
                 .param("after", cursor == null ? null : cursor.id(0))
                 .param("rows", PageLimit.DEFAULT + 1)
@@ -60,12 +63,18 @@ public class Funders {
 
     /** Whether the current user is in a team or audits, and so may know of an organisation that has given nothing. */
     boolean listedForUser() {
-        return access.bindAtWork(jdbc.sql("SELECT " + InitiativeAccess.SEES_ANY)).query(Boolean.class).single();
+        return access.bindAtWork(jdbc.sql("SELECT " + InitiativeAccess.SEES_ANY))
+                .query(Boolean.class)
+                .single();
     }
 
     /** The organisation, or the one that it was merged into. */
     Funder get(UUID id) {
-        Organisation found = past.there("organisation", "id", id, () -> organisations.known(organisations.mergedInto(id).orElse(id)));
+        Organisation found = past.there(
+                "organisation",
+                "id",
+                id,
+                () -> organisations.known(organisations.mergedInto(id).orElse(id)));
         return new Funder(found.id(), found.name(), Objects.toString(found.taxId(), null));
     }
 }

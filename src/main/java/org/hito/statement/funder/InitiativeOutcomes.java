@@ -42,7 +42,8 @@ class InitiativeOutcomes {
         }
         LocalDate end = Objects.requireNonNullElse(scope.to(), LocalDate.MAX);
         List<Indicator> all = indicators.ofAll(initiatives);
-        Map<UUID, Measurement> latest = measurements.latest(all.stream().map(Indicator::id).toList(), end);
+        Map<UUID, Measurement> latest =
+                measurements.latest(all.stream().map(Indicator::id).toList(), end);
         MultiValueMap<UUID, IndicatorValue> values = new LinkedMultiValueMap<>();
         all.forEach(it -> values.add(it.initiative(), value(it, latest.get(it.id()))));
         return jdbc.sql(
@@ -56,7 +57,12 @@ class InitiativeOutcomes {
                 .params(Objects.requireNonNullElse(scope.from(), LocalDate.MIN), end, initiatives.toArray(UUID[]::new))
                 .query((row, n) -> {
                     UUID id = row.getObject("id", UUID.class);
-                    return new Outcome(id, row.getString("name"), row.getInt("firms"), row.getInt("deliveries"), values.getOrDefault(id, List.of()));
+                    return new Outcome(
+                            id,
+                            row.getString("name"),
+                            row.getInt("firms"),
+                            row.getInt("deliveries"),
+                            values.getOrDefault(id, List.of()));
                 })
                 .list();
     }

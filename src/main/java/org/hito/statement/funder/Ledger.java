@@ -48,7 +48,10 @@ final class Ledger {
     record Posting(UUID contribution, @Nullable UUID pool, boolean receipt, Entry entry) {
 
         CashFlow flow() {
-            return new CashFlow(contribution, entry.day(), receipt ? entry.amount() : entry.amount().negate());
+            return new CashFlow(
+                    contribution,
+                    entry.day(),
+                    receipt ? entry.amount() : entry.amount().negate());
         }
 
         Line line() {
@@ -75,12 +78,15 @@ final class Ledger {
 
     private void divide(UUID project, List<CashFlow> flows) {
         Map<UUID, Entry> entries = expenses(project).collect(Collectors.toMap(Entry::id, it -> it));
-        List<SharedExpense> shared = expenses(project).map(it -> new SharedExpense(it.id(), it.day(), it.amount())).toList();
+        List<SharedExpense> shared = expenses(project)
+                .map(it -> new SharedExpense(it.id(), it.day(), it.amount()))
+                .toList();
         for (Share share : AvailableCashRule.divide(flows, shared)) {
             Entry expense = Objects.requireNonNull(entries.get(share.expense()));
             sharesByProject.add(project, share);
             linesByContribution.add(
-                    share.contribution(), new Line(LineKind.PROJECT_SHARE, share.day(), Plain.number(share.amount()), expense));
+                    share.contribution(),
+                    new Line(LineKind.PROJECT_SHARE, share.day(), Plain.number(share.amount()), expense));
         }
     }
 
@@ -100,7 +106,8 @@ final class Ledger {
         if (toDate.isEmpty() && !scope.reaches(pledge.pledgedOn())) {
             return Optional.empty();
         }
-        List<Line> lines = toDate.stream().filter(it -> scope.contains(it.day())).toList();
+        List<Line> lines =
+                toDate.stream().filter(it -> scope.contains(it.day())).toList();
         return Optional.of(new Account(
                 pledge.id(),
                 pledge.initiative(),
@@ -154,7 +161,8 @@ final class Ledger {
     }
 
     private static BigDecimal balance(Stream<Line> lines) {
-        return sum(lines.map(it -> it.kind() == LineKind.RECEIPT ? it.amount() : it.amount().negate()));
+        return sum(lines.map(
+                it -> it.kind() == LineKind.RECEIPT ? it.amount() : it.amount().negate()));
     }
 
     private static BigDecimal sum(List<Line> lines, LineKind kind) {

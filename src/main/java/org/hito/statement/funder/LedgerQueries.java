@@ -71,7 +71,10 @@ class LedgerQueries {
                         WHERE (c.id = ANY (?) OR c.project = ANY (?)) AND c.withdrawn_at IS NULL AND NOT m.undone
                         ORDER BY m.recorded_at, m.id
                         """)
-                .params(ProjectFunding.CURRENCY, pledges.stream().map(Pledge::id).toArray(UUID[]::new), projects.toArray(UUID[]::new))
+                .params(
+                        ProjectFunding.CURRENCY,
+                        pledges.stream().map(Pledge::id).toArray(UUID[]::new),
+                        projects.toArray(UUID[]::new))
                 .query((row, n) -> new Posting(
                         row.getObject("contribution", UUID.class),
                         row.getObject("pool", UUID.class),

@@ -12,14 +12,20 @@ import org.springframework.web.util.UriComponentsBuilder;
 
 /** What a statement covers. A null component sets no limit. */
 public record StatementScope(
-        @Parameter(description = "First day of the period") @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
-        @Parameter(description = "Last day of the period") @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to,
-        @Parameter(description = "Only the contributions to this initiative and its projects") @Nullable UUID initiative,
-        @Parameter(description = "Only these contributions, such as those of one agreement") @Nullable List<UUID> contribution) {
+        @Parameter(description = "First day of the period") @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
+                LocalDate from,
+        @Parameter(description = "Last day of the period") @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
+                LocalDate to,
+        @Parameter(description = "Only the contributions to this initiative and its projects") @Nullable
+                UUID initiative,
+        @Parameter(description = "Only these contributions, such as those of one agreement") @Nullable
+                List<UUID> contribution) {
 
     /** The chosen contributions; empty for all. */
     public List<UUID> chosen() {
-        return contribution == null ? List.of() : contribution.stream().filter(Objects::nonNull).distinct().toList();
+        return contribution == null
+                ? List.of()
+                : contribution.stream().filter(Objects::nonNull).distinct().toList();
     }
 
     /** This scope as the query of a link, with its question mark, or empty. */

@@ -39,7 +39,11 @@ final class Disclosure {
                 if (line.kind() == LineKind.PROJECT_SHARE) {
                     Entry expense = line.entry();
                     expenseIds.add(expense.id().toString());
-                    expenseKeys.add(new ExpenseKey(String.valueOf(account.project()), expense.day().toString(), expense.concept(), expense.amount().doubleValue()));
+                    expenseKeys.add(new ExpenseKey(
+                            String.valueOf(account.project()),
+                            expense.day().toString(),
+                            expense.concept(),
+                            expense.amount().doubleValue()));
                 }
             }
         }
@@ -74,7 +78,8 @@ final class Disclosure {
             return expenseIds.contains(text(data, "expense"));
         }
         return data.get("amount") instanceof Number amount
-                && expenseKeys.contains(new ExpenseKey(text(data, "project"), text(data, "spentOn"), text(data, "concept"), amount.doubleValue()));
+                && expenseKeys.contains(new ExpenseKey(
+                        text(data, "project"), text(data, "spentOn"), text(data, "concept"), amount.doubleValue()));
     }
 
     private static String text(Map<String, ?> data, String field) {

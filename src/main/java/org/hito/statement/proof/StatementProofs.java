@@ -16,7 +16,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 public class StatementProofs {
 
-    private static final List<String> NOTES = List.of("statement.proof.proves", "statement.proof.limits", "statement.proof.withheld");
+    private static final List<String> NOTES =
+            List.of("statement.proof.proves", "statement.proof.limits", "statement.proof.withheld");
 
     private final Proofs proofs;
     private final StatementFiles files;
@@ -35,8 +36,14 @@ public class StatementProofs {
                 statement.funder().name(),
                 "hito-statement-" + statement.funder().id(),
                 NOTES,
-                new TreeMap<>(Map.of("statement.json", json.writeValueAsBytes(statement), "statement.pdf", files.pdf(statement, scope))),
-                statement.contributions().stream().map(FunderStatement.Account::initiative).toList(),
+                new TreeMap<>(Map.of(
+                        "statement.json",
+                        json.writeValueAsBytes(statement),
+                        "statement.pdf",
+                        files.pdf(statement, scope))),
+                statement.contributions().stream()
+                        .map(FunderStatement.Account::initiative)
+                        .toList(),
                 disclosure::includes,
                 Disclosure.COMPARISONS,
                 disclosure::dependsOn,

@@ -36,7 +36,8 @@ class StatementApi {
     @GetMapping("/api/actors/{id}/statement")
     @Operation(
             summary = "Get the statement of a funder",
-            description = "Covers the contributions that the caller may read. Totals are cash: balance = openingBalance + received - spent - spentByProjects.")
+            description =
+                    "Covers the contributions that the caller may read. Totals are cash: balance = openingBalance + received - spent - spentByProjects.")
     FunderStatement get(@PathVariable String id, @ParameterObject StatementScope scope) {
         return statements.of(id, scope);
     }
@@ -46,7 +47,9 @@ class StatementApi {
     @Operation(summary = "Download the statement of a funder as a PDF")
     ResponseEntity<byte[]> pdf(@PathVariable String id, @ParameterObject StatementScope scope) {
         FunderStatement statement = statements.of(id, scope);
-        return download(statement, scope, "pdf").contentType(MediaType.APPLICATION_PDF).body(files.pdf(statement, scope));
+        return download(statement, scope, "pdf")
+                .contentType(MediaType.APPLICATION_PDF)
+                .body(files.pdf(statement, scope));
     }
 
     @GetMapping({"/actors/{id}/statement.xlsx", "/api/actors/{id}/statement.xlsx"})
@@ -54,13 +57,19 @@ class StatementApi {
     @Operation(summary = "Download the statement of a funder as a workbook")
     ResponseEntity<byte[]> xlsx(@PathVariable String id, @ParameterObject StatementScope scope) throws IOException {
         FunderStatement statement = statements.of(id, scope);
-        return download(statement, scope, "xlsx").contentType(MediaType.parseMediaType(XlsxSheet.CONTENT_TYPE)).body(files.xlsx(statement, scope));
+        return download(statement, scope, "xlsx")
+                .contentType(MediaType.parseMediaType(XlsxSheet.CONTENT_TYPE))
+                .body(files.xlsx(statement, scope));
     }
 
     private ResponseEntity.BodyBuilder download(FunderStatement statement, StatementScope scope, String format) {
         reading.exported("/actors/" + statement.funder().id() + "/statement" + scope.query(), format);
-        return ResponseEntity.ok().header(
-                HttpHeaders.CONTENT_DISPOSITION,
-                ContentDisposition.attachment().filename(files.name(statement) + "." + format, StandardCharsets.UTF_8).build().toString());
+        return ResponseEntity.ok()
+                .header(
+                        HttpHeaders.CONTENT_DISPOSITION,
+                        ContentDisposition.attachment()
+                                .filename(files.name(statement) + "." + format, StandardCharsets.UTF_8)
+                                .build()
+                                .toString());
     }
 }

@@ -15,11 +15,13 @@ class StatementMenu {
 
     @Bean
     MenuEntry statementsMenuEntry() {
-        return MenuEntry.of(MenuSection.REPORTS, 15, "statement.list", "/statements").onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR);
+        return MenuEntry.of(MenuSection.REPORTS, 15, "statement.list", "/statements")
+                .onlyFor(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR);
     }
 
     @Bean
     SectionPage statementsSectionPage() {
-        return SectionPage.of(InitiativeSection.FUNDING, 40, "statement.list", "/statements").when(Reader::seesWork);
+        return SectionPage.of(InitiativeSection.FUNDING, 40, "statement.list", "/statements")
+                .when(Reader::seesWork);
     }
 }

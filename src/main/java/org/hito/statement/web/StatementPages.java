@@ -27,7 +27,12 @@ class StatementPages {
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
 
-    StatementPages(Funders funders, FunderStatements statements, StatementLayout layout, InitiativeAccess access, InitiativeFrames frames) {
+    StatementPages(
+            Funders funders,
+            FunderStatements statements,
+            StatementLayout layout,
+            InitiativeAccess access,
+            InitiativeFrames frames) {
         this.funders = funders;
         this.statements = statements;
         this.layout = layout;

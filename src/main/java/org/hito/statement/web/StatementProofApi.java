@@ -30,13 +30,21 @@ class StatementProofApi {
     }
 
     @TodayOnly
-    @GetMapping(path = {"/api/actors/{id}/statement/proof.zip", "/actors/{id}/statement/proof.zip"}, produces = "application/zip")
+    @GetMapping(
+            path = {"/api/actors/{id}/statement/proof.zip", "/actors/{id}/statement/proof.zip"},
+            produces = "application/zip")
     @ExpensiveExport
     @Operation(
             summary = "Download the proof of a funder's statement",
-            description = "For the readers of the statement. To verify it offline, unpack it and run `java Verify.java`.")
-    void download(@PathVariable String id, @ParameterObject StatementScope scope, HttpServletResponse response) throws IOException {
+            description =
+                    "For the readers of the statement. To verify it offline, unpack it and run `java Verify.java`.")
+    void download(@PathVariable String id, @ParameterObject StatementScope scope, HttpServletResponse response)
+            throws IOException {
         FunderStatement statement = statements.of(id, scope);
-        send.to(response, "/actors/" + statement.funder().id() + "/statement" + scope.query(), proofs.of(statement, scope), null);
+        send.to(
+                response,
+                "/actors/" + statement.funder().id() + "/statement" + scope.query(),
+                proofs.of(statement, scope),
+                null);
     }
 }

@@ -102,7 +102,9 @@ class QuestionnaireTest {
 
     @Test
     void reportsAllErrorsInTheOrderOfTheFile() {
-        assertThat(errors("id: ecei\ntitle: A\ntitle: B\nitems:\n- {id: a, table: x}\n- {id: a, title: A}\n- {id: ../b, title: B}"))
+        assertThat(
+                        errors(
+                                "id: ecei\ntitle: A\ntitle: B\nitems:\n- {id: a, table: x}\n- {id: a, title: A}\n- {id: ../b, title: B}"))
                 .extracting(InvalidData.Error::field)
                 .containsExactly("id", "title", "items.a.title", "items.a.table", "items.a.id", "items[2].id");
     }
@@ -118,7 +120,8 @@ class QuestionnaireTest {
     }
 
     private static List<InvalidData.Error> errors(String source) {
-        return catchThrowableOfType(InvalidQuestionnaire.class, () -> parse(source)).errors();
+        return catchThrowableOfType(InvalidQuestionnaire.class, () -> parse(source))
+                .errors();
     }
 
     private static Questionnaire parse(String source) {
@@ -132,8 +135,17 @@ class QuestionnaireTest {
     }
 
     private static CitedRow row(String town, String source, String amount, String currency, String at) {
-        Map<String, Object> values = new HashMap<>(
-                Map.of("id", at, "source", source, "amount", new BigDecimal(amount), "currency", currency, "at", Instant.parse(at)));
+        Map<String, Object> values = new HashMap<>(Map.of(
+                "id",
+                at,
+                "source",
+                source,
+                "amount",
+                new BigDecimal(amount),
+                "currency",
+                currency,
+                "at",
+                Instant.parse(at)));
         values.put("town", town);
         return new CitedRow(values, "/", "");
     }

@@ -29,10 +29,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
-import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** A charged service leaves an amount due, paid in part or whole with the receipt, never more, and beside contributions. */
 @HitoTest
@@ -117,9 +117,13 @@ class ChargeTest {
                 .params(stage.initiative(), secretary)
                 .update();
         String charge = delivered("CHARGED", "");
-        String receipt = id(Answer.of(mvc, 201, multipart("/api/documents").param("initiative", stage.initiative().toString())
-                .file(new MockMultipartFile("file", "recibo.txt", "text/plain", new byte[] {'4', '0', '0'}))
-                .with(as.person(secretary))));
+        String receipt = id(Answer.of(
+                mvc,
+                201,
+                multipart("/api/documents")
+                        .param("initiative", stage.initiative().toString())
+                        .file(new MockMultipartFile("file", "recibo.txt", "text/plain", new byte[] {'4', '0', '0'}))
+                        .with(as.person(secretary))));
 
         String paid = by(200, secretary, payments(charge), payment("400", receipt));
 

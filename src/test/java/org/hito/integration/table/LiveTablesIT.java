@@ -169,13 +169,18 @@ class LiveTablesIT {
         String path = "/api/initiatives/" + energy + "/assessments/";
         List<JsonNode> items = list("secretary", path + "ecei");
 
-        assertThat(items).isEqualTo(list("auditor", path + "ecei")).filteredOn(it -> it.path("value").isNumber()).hasSizeGreaterThan(20);
-        assertThat(values(list("secretary", path + "fondo-regional"), "state todo/done")).contains("MET|", "NOT_MET|false");
+        assertThat(items)
+                .isEqualTo(list("auditor", path + "ecei"))
+                .filteredOn(it -> it.path("value").isNumber())
+                .hasSizeGreaterThan(20);
+        assertThat(values(list("secretary", path + "fondo-regional"), "state todo/done"))
+                .contains("MET|", "NOT_MET|false");
     }
 
     @Test
     void thePageOfARowOpensSoThatAssessmentsCanCiteIt(@Autowired SourceTables citable) {
-        assertThat(citable.byName().keySet().stream().flatMap(it -> values(rows("secretary", it), "url").stream().limit(1)))
+        assertThat(citable.byName().keySet().stream().flatMap(it -> values(rows("secretary", it), "url").stream()
+                        .limit(1)))
                 .hasSizeGreaterThan(20)
                 .allSatisfy(url -> Answer.of(mvc, 200, get(url).with(as.visitor("secretary"))));
     }

@@ -86,18 +86,23 @@ class GoalsTest {
         send(stage.director(), 403, path + "/retire", Map.of());
         assertThat(send(chair, 422, path + "/edit", form("2 ")).toString()).contains("ya tiene este código");
         send(chair, 200, path + "/edit", form("10"));
-        assertThat(read(chair, "/api/goals").findValuesAsString("code")).containsSubsequence(prefix + "2", prefix + "10");
+        assertThat(read(chair, "/api/goals").findValuesAsString("code"))
+                .containsSubsequence(prefix + "2", prefix + "10");
 
         send(chair, 200, path + "/retire", Map.of());
         send(chair, 409, path + "/retire", Map.of());
-        assertThat(send(chair, 200, path + "/restore", Map.of()).required("retired").asBoolean()).isFalse();
+        assertThat(send(chair, 200, path + "/restore", Map.of())
+                        .required("retired")
+                        .asBoolean())
+                .isFalse();
     }
 
     @Test
     void theListIsLimited(@Autowired TransactionTemplate transaction) {
         transaction.executeWithoutResult(status -> {
             status.setRollbackOnly();
-            String insert = "INSERT INTO operation_goal SELECT gen_random_uuid(), n, n, 'DEVELOPMENT_PLAN', '', false FROM generate_series(1, ?) n";
+            String insert =
+                    "INSERT INTO operation_goal SELECT gen_random_uuid(), n, n, 'DEVELOPMENT_PLAN', '', false FROM generate_series(1, ?) n";
             jdbc.sql(insert).param(Goals.MAX_ACTIVE - 1 - goals.active().size()).update();
             assertThat(goals.belowLimit().isGranted()).isTrue();
             jdbc.sql(insert).param(1).update();
@@ -136,11 +141,14 @@ class GoalsTest {
         Answer.of(mvc, 302, post("/goal-links/" + amended).with(as.visitor(stage.director())));
         assertThat(titles(chair, progress)).isEmpty();
         assertThat(titles(chair, progress + then)).containsExactly("Feria");
-        assertThat(Answer.of(mvc, 200, get("/goals/" + goal + then).with(as.visitor(chair)))).contains("Feria").doesNotContain("/retire");
+        assertThat(Answer.of(mvc, 200, get("/goals/" + goal + then).with(as.visitor(chair))))
+                .contains("Feria")
+                .doesNotContain("/retire");
         String list = Answer.of(mvc, 200, get("/goals" + then).with(as.visitor(stage.director())));
         for (String file : List.of("/goals/progress.pdf" + then, "/goals/progress.xlsx" + then)) {
             assertThat(list).contains(file);
-            assertThat(DownloadedText.of(Answer.bytes(mvc, 200, get("/api" + file).with(as.person(stage.director())))))
+            assertThat(DownloadedText.of(
+                            Answer.bytes(mvc, 200, get("/api" + file).with(as.person(stage.director())))))
                     .contains("Feria")
                     .doesNotContain("andina");
         }
@@ -153,7 +161,9 @@ class GoalsTest {
         UUID year = beginYear(2031);
         String link = "/api/goal-links/" + plan(year, "Feria");
         send(stage.director(), 200, link, Map.of("goals", List.of(goal)));
-        jdbc.sql("UPDATE operation_year SET status = 'CLOSED', closed_at = begun_at WHERE id = ?").param(year).update();
+        jdbc.sql("UPDATE operation_year SET status = 'CLOSED', closed_at = begun_at WHERE id = ?")
+                .param(year)
+                .update();
 
         plan(beginYear(2032), "Feria");
 
@@ -179,9 +189,12 @@ class GoalsTest {
     }
 
     private UUID beginYear(int number) {
-        jdbc.sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?").param(stage.initiative()).update();
+        jdbc.sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?")
+                .param(stage.initiative())
+                .update();
         UUID id = UUID.randomUUID();
-        jdbc.sql("INSERT INTO operation_year (id, initiative, year, status, first_quarter, begun_at) VALUES (?, ?, ?, 'PLANNING', 1, now())")
+        jdbc.sql(
+                        "INSERT INTO operation_year (id, initiative, year, status, first_quarter, begun_at) VALUES (?, ?, ?, 'PLANNING', 1, now())")
                 .params(id, stage.initiative(), number)
                 .update();
         return id;
@@ -189,15 +202,19 @@ class GoalsTest {
 
     private UUID plan(UUID id, String name) {
         LocalDate day = LocalDate.of(2031, 6, 2);
-        YearAction action = YearAction.planned(StrategicAxis.INNOVATION, name, "Informe", "Ana", day, day, false, null, null);
-        return scene.as(stage.director(), () -> scene.inTransaction(() -> {
-            work.plan(id, "Crecer", List.of(action));
-            return action.id();
-        }));
+        YearAction action =
+                YearAction.planned(StrategicAxis.INNOVATION, name, "Informe", "Ana", day, day, false, null, null);
+        return scene.as(
+                stage.director(),
+                () -> scene.inTransaction(() -> {
+                    work.plan(id, "Crecer", List.of(action));
+                    return action.id();
+                }));
     }
 
     private List<Difference> differences() {
-        return check.in(Set.of(AuditStream.SYSTEM, AuditStream.initiative(stage.initiative())), Set.of("goal", "goal-link"));
+        return check.in(
+                Set.of(AuditStream.SYSTEM, AuditStream.initiative(stage.initiative())), Set.of("goal", "goal-link"));
     }
 
     private String add(String code) {
@@ -217,6 +234,7 @@ class GoalsTest {
     }
 
     private JsonNode send(UUID person, int status, String path, Map<String, ?> data) {
-        return json.readTree(Answer.of(mvc, status, post(path).with(as.person(person)), json.writeValueAsString(Map.of("data", data))));
+        return json.readTree(Answer.of(
+                mvc, status, post(path).with(as.person(person)), json.writeValueAsString(Map.of("data", data))));
     }
 }

@@ -1,5 +1,10 @@
 package org.hito.results.base;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
@@ -19,10 +24,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
-import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -32,10 +33,17 @@ class BusinessBaseTest {
 
     private static final AtomicInteger NITS = new AtomicInteger(977_310_000);
 
-    @Autowired MockMvc mvc;
-    @Autowired As as;
-    @Autowired CreationScene scene;
-    @Autowired ActorRegister register;
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    ActorRegister register;
 
     private final int nit = NITS.incrementAndGet();
     private final int closingNit = NITS.incrementAndGet();
@@ -73,7 +81,9 @@ class BusinessBaseTest {
         load(201, "2026-03-01", active(nit) + nit + ";CANCELADA;9999;CALI\n" + closingNit + ";CANCELADA;9999;CALI\n");
         UUID adviser = scene.adviser(stage);
 
-        assertThat(page(base, stage.director())).contains("Matrícula cancelada", closingFirm).doesNotContain(firm);
+        assertThat(page(base, stage.director()))
+                .contains("Matrícula cancelada", closingFirm)
+                .doesNotContain(firm);
         assertThat(page("/actors/" + closingFirm, stage.director())).contains("figura cancelada");
         assertThat(page("/actors/" + firm, stage.director())).doesNotContain("figura cancelada");
         assertThat(page(base, adviser)).contains("Empresas activas").doesNotContain(closingFirm);
@@ -85,7 +95,8 @@ class BusinessBaseTest {
     void otherCodesStartANewSeries() {
         String rows = active(nit) + "800000001;ACTIVA;111;CALI\n800000002;ACTIVA;0112;BOGOTA\n;ACTIVA;111;CALI\n";
         load(201, "2026-03-01", rows);
-        assertThat(submit(422, base + "/codes", "'codes':'01, 0000'").toString()).contains("0000");
+        assertThat(submit(422, base + "/codes", "'codes':'01, 0000'").toString())
+                .contains("0000");
         submit(200, base + "/codes", "'codes':'A01','chambers':'Cali'");
         assertThat(read(base).path("outdated").asBoolean()).isTrue();
 
@@ -98,15 +109,23 @@ class BusinessBaseTest {
     @Test
     void aMeasurementHasTheSourceAndDateOfItsExtract() {
         load(201, "2026-03-01", active(nit) + active(800_000_001) + active(800_000_002));
-        String indicator = submit(201, "/initiatives/" + stage.initiative() + "/indicators",
-                """
+        String indicator = submit(
+                        201,
+                        "/initiatives/" + stage.initiative() + "/indicators",
+                        """
                 'subject':'CLUSTER','name':'Cobertura','unit':'%%','direction':'UP','area':'SALES','level':'FINAL','source':'RUES',
                 'responsible':'%s','frequency':'YEARLY','known':'NO','targets':[{'value':50,'by':'2199-01-01'}]
-                """.formatted(read("/forms/define-indicator?about=" + stage.initiative()).at("/data/responsible").asString())).path("id").asString();
+                """
+                                .formatted(read("/forms/define-indicator?about=" + stage.initiative())
+                                        .at("/data/responsible")
+                                        .asString()))
+                .path("id")
+                .asString();
 
         submit(201, extract(0) + "/measurements", "'metric':'PERCENT','indicator':'" + indicator + "'");
 
-        assertThat(read("/indicators/" + indicator + "/measurements").toString()).contains("33.33", "2026-03-01", "registro.csv");
+        assertThat(read("/indicators/" + indicator + "/measurements").toString())
+                .contains("33.33", "2026-03-01", "registro.csv");
     }
 
     @Test
@@ -116,10 +135,16 @@ class BusinessBaseTest {
         submit(200, codes, "'revision':'THIRD','mainCode':'4010'");
         submit(200, codes, "'revision':'FOURTH','mainCode':'D3511','otherCodes':'4321;3514'");
 
-        Answer.of(mvc, 200, post("/api/actors/" + firm + "/merge").with(as.person(stage.director())), "{\"other\":\"" + closingFirm + "\",\"grounds\":\"Es la misma empresa con otro NIT\"}");
+        Answer.of(
+                mvc,
+                200,
+                post("/api/actors/" + firm + "/merge").with(as.person(stage.director())),
+                "{\"other\":\"" + closingFirm + "\",\"grounds\":\"Es la misma empresa con otro NIT\"}");
 
         assertThat(page("/actors/" + firm, stage.director())).contains("3511 Generación");
-        assertThat(read("/tables/activity-codes.json?initiative=" + stage.initiative()).findValuesAsString("otherCodes")).containsExactly("4321, 3514");
+        assertThat(read("/tables/activity-codes.json?initiative=" + stage.initiative())
+                        .findValuesAsString("otherCodes"))
+                .containsExactly("4321, 3514");
     }
 
     @Test
@@ -131,19 +156,28 @@ class BusinessBaseTest {
         contact(firm, "eva", "NEWS");
         send(200, post("/api/contacts/" + contact(closingFirm, "eva", "NEWS") + "/withdraw"));
 
-        assertThat(send(200, get(csv)).lines().skip(1)).singleElement().asString().startsWith("\"ana@" + nit + ".example\",\"'=Nombre\"");
+        assertThat(send(200, get(csv)).lines().skip(1))
+                .singleElement()
+                .asString()
+                .startsWith("\"ana@" + nit + ".example\",\"'=Nombre\"");
         assertThat(scene.trail(stage)).anyMatch(it -> it.contains("actor.subscribers-exported"));
         Answer.of(mvc, 403, get(csv).with(as.person(scene.adviser(stage))));
     }
 
     private String contact(String organisation, String user, String purpose) {
-        String fields = "'name':'=Nombre','mail':'%s@%d.example','purpose':'%s','obtained':'IN_WRITING','consentedOn':'2026-01-05','consented':true";
-        return submit(201, "/actors/" + organisation + "/contacts", fields.formatted(user, nit, purpose)).path("id").asString();
+        String fields =
+                "'name':'=Nombre','mail':'%s@%d.example','purpose':'%s','obtained':'IN_WRITING','consentedOn':'2026-01-05','consented':true";
+        return submit(201, "/actors/" + organisation + "/contacts", fields.formatted(user, nit, purpose))
+                .path("id")
+                .asString();
     }
 
     private String participant(int taxId) {
         String name = "Taller " + UUID.randomUUID();
-        JsonNode created = submit(201, "/actors", "'name':'%s','taxId':'%s',%s".formatted(name, new TaxId(String.valueOf(taxId)), KnownFirm.JSON));
+        JsonNode created = submit(
+                201,
+                "/actors",
+                "'name':'%s','taxId':'%s',%s".formatted(name, new TaxId(String.valueOf(taxId)), KnownFirm.JSON));
         return scene.inTransaction(() -> {
             register.tell(stage.initiative(), List.of(KnownFirm.named(name)));
             return created.path("id").asString();
@@ -156,7 +190,9 @@ class BusinessBaseTest {
 
     private List<Double> numbers() {
         JsonNode read = read(base);
-        return Stream.of("firms", "participating", "share", "newFirms", "closedFirms").map(it -> read.path(it).asDouble()).toList();
+        return Stream.of("firms", "participating", "share", "newFirms", "closedFirms")
+                .map(it -> read.path(it).asDouble())
+                .toList();
     }
 
     private String extract(int index) {
@@ -165,12 +201,19 @@ class BusinessBaseTest {
 
     private String load(int status, String day, String rows) {
         byte[] csv = ("NIT;Estado;CIIU;Cámara\n" + rows).getBytes(StandardCharsets.UTF_8);
-        return Answer.of(mvc, status, multipart("/api" + base).file(new MockMultipartFile("file", "registro.csv", "text/csv", csv)).param("asOf", day).with(as.person(stage.director())));
+        return Answer.of(
+                mvc,
+                status,
+                multipart("/api" + base)
+                        .file(new MockMultipartFile("file", "registro.csv", "text/csv", csv))
+                        .param("asOf", day)
+                        .with(as.person(stage.director())));
     }
 
     private JsonNode submit(int status, String path, String fields) {
         String body = ("{'data':{" + fields + "}}").replace('\'', '"');
-        return JsonMapper.shared().readTree(Answer.of(mvc, status, post("/api" + path).with(as.person(stage.director())), body));
+        return JsonMapper.shared()
+                .readTree(Answer.of(mvc, status, post("/api" + path).with(as.person(stage.director())), body));
     }
 
     private JsonNode read(String path) {

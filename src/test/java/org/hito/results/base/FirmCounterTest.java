@@ -1,5 +1,7 @@
 package org.hito.results.base;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -11,7 +13,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.hito.platform.TaxId;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** Compares the count of untidy rows with a count of the clean values that they were generated from. */
 class FirmCounterTest {
@@ -22,31 +23,67 @@ class FirmCounterTest {
 
     @Test
     void theBaseEqualsAnIndependentCount() {
-        Set<Long> participants = LongStream.range(900_000_000, 900_000_100).boxed().collect(Collectors.toSet());
+        Set<Long> participants =
+                LongStream.range(900_000_000, 900_000_100).boxed().collect(Collectors.toSet());
         for (int seed = 0; seed < 50; seed++) {
             Random random = new Random(seed);
-            List<Registration> register = Stream.generate(() -> new Registration(900_000_000L + random.nextInt(300), random.nextBoolean(), any(random, CODES), random.nextBoolean())).limit(600).toList();
-            FirmCounter counter = new FirmCounter(new ClusterScope(new UUID(0, 0), "0111, 351", "Medellín"), participants);
+            List<Registration> register = Stream.generate(() -> new Registration(
+                            900_000_000L + random.nextInt(300),
+                            random.nextBoolean(),
+                            any(random, CODES),
+                            random.nextBoolean()))
+                    .limit(600)
+                    .toList();
+            FirmCounter counter =
+                    new FirmCounter(new ClusterScope(new UUID(0, 0), "0111, 351", "Medellín"), participants);
 
             register.forEach(it -> counter.accept(written(it, random)::get));
 
             FirmCounter.Count count = counter.result();
-            assertThat(count.nits()).isNotEmpty().containsExactly(nits(register, it -> it.active && it.local && (it.code == 111 || it.code / 10 == 351)));
-            assertThat(count.cancelled()).isNotEmpty().containsExactly(nits(register, it -> participants.contains(it.nit) && register.stream().noneMatch(other -> other.nit == it.nit && other.active)));
+            assertThat(count.nits())
+                    .isNotEmpty()
+                    .containsExactly(
+                            nits(register, it -> it.active && it.local && (it.code == 111 || it.code / 10 == 351)));
+            assertThat(count.cancelled())
+                    .isNotEmpty()
+                    .containsExactly(nits(
+                            register,
+                            it -> participants.contains(it.nit)
+                                    && register.stream().noneMatch(other -> other.nit == it.nit && other.active)));
         }
     }
 
     private static long[] nits(List<Registration> register, Predicate<Registration> which) {
-        return register.stream().filter(which).mapToLong(Registration::nit).distinct().sorted().toArray();
+        return register.stream()
+                .filter(which)
+                .mapToLong(Registration::nit)
+                .distinct()
+                .sorted()
+                .toArray();
     }
 
     private static Map<ExtractColumn, String> written(Registration it, Random random) {
         TaxId nit = new TaxId(String.valueOf(it.nit));
         return Map.of(
-                ExtractColumn.NIT, any(random, List.of(nit.digits(), nit.toString(), "00000" + nit.digits(), nit.digits() + nit.checkDigit())),
-                ExtractColumn.STATUS, any(random, it.active ? List.of("ACTIVA", "Activo") : List.of("Cancelada", "MATRÍCULA CANCELADA LEY 1429")),
-                ExtractColumn.ACTIVITY, any(random, List.of("%d", "%04d", "D%04d", "%d.0", "%04d - Nombre")).formatted(it.code),
-                ExtractColumn.CHAMBER, it.local ? any(random, List.of("MEDELLIN PARA ANTIOQUIA", "Cámara de Medellín")) : "BOGOTA");
+                ExtractColumn.NIT,
+                        any(
+                                random,
+                                List.of(
+                                        nit.digits(),
+                                        nit.toString(),
+                                        "00000" + nit.digits(),
+                                        nit.digits() + nit.checkDigit())),
+                ExtractColumn.STATUS,
+                        any(
+                                random,
+                                it.active
+                                        ? List.of("ACTIVA", "Activo")
+                                        : List.of("Cancelada", "MATRÍCULA CANCELADA LEY 1429")),
+                ExtractColumn.ACTIVITY,
+                        any(random, List.of("%d", "%04d", "D%04d", "%d.0", "%04d - Nombre"))
+                                .formatted(it.code),
+                ExtractColumn.CHAMBER,
+                        it.local ? any(random, List.of("MEDELLIN PARA ANTIOQUIA", "Cámara de Medellín")) : "BOGOTA");
     }
 
     private static <T> T any(Random random, List<T> values) {

@@ -1,5 +1,8 @@
 package org.hito.spreadsheet.upload;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -19,8 +22,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.core.io.ByteArrayResource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A streamed file gives the same rows however it was saved. */
 class StreamedTableTest {
@@ -30,11 +31,14 @@ class StreamedTableTest {
     private final List<Integer> progress = new ArrayList<>();
 
     @ParameterizedTest
-    @CsvSource(delimiter = ' ', value = {"UTF-8 , true", "UTF-8 | false", "windows-1252 ; false", "UTF-16LE ; true", "UTF-16 , false"})
+    @CsvSource(
+            delimiter = ' ',
+            value = {"UTF-8 , true", "UTF-8 | false", "windows-1252 ; false", "UTF-16LE ; true", "UTF-16 , false"})
     void encodingsSeparatorsAndTitlesDoNotMatter(Charset charset, String separator, boolean mark) {
         String table = "\"NIT\"#Otra#Cámara\r\n1#x#MEDELLÍN\r\n\r\n2#\"a\nb\"#\"Aburrá, Sur\"".replace("#", separator);
 
-        assertThat(read(((mark ? "\ufeff" : "Registro mercantil\n") + table).getBytes(charset))).isEqualTo(EXPECTED);
+        assertThat(read(((mark ? "\ufeff" : "Registro mercantil\n") + table).getBytes(charset)))
+                .isEqualTo(EXPECTED);
     }
 
     @Test
@@ -43,7 +47,10 @@ class StreamedTableTest {
         List<String> expected = new ArrayList<>();
         StringBuilder csv = new StringBuilder("nit,otra,camara\r\n");
         for (int row = 0; row < 10_000; row++) {
-            csv.append(row).append(",\"").append("x".repeat(random.nextInt(300))).append("\n\"\"\",Ñ\r\n");
+            csv.append(row)
+                    .append(",\"")
+                    .append("x".repeat(random.nextInt(300)))
+                    .append("\n\"\"\",Ñ\r\n");
             expected.add(row + "=Ñ");
         }
 
@@ -64,12 +71,16 @@ class StreamedTableTest {
     void doubtfulFilesAreRejected() throws IOException {
         rejects(workbook(VisibilityState.VISIBLE), "problem.sheet-several-tables");
         rejects(new byte[0], "problem.file-empty");
-        rejects(("nit,camara\n1,\"a\n" + "2,b\n".repeat(200_000)).getBytes(StandardCharsets.UTF_8), "problem.sheet-quote");
+        rejects(
+                ("nit,camara\n1,\"a\n" + "2,b\n".repeat(200_000)).getBytes(StandardCharsets.UTF_8),
+                "problem.sheet-quote");
         rejects(("nit,camara\n1," + "b,".repeat(400_000)).getBytes(StandardCharsets.UTF_8), "problem.sheet-row-length");
     }
 
     private void rejects(byte[] file, String key) {
-        assertThatThrownBy(() -> read(file)).isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.messageKey()).isEqualTo(key));
+        assertThatThrownBy(() -> read(file))
+                .isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.messageKey())
+                        .isEqualTo(key));
     }
 
     private static byte[] workbook(VisibilityState second) throws IOException {
@@ -93,8 +104,13 @@ class StreamedTableTest {
 
     private List<String> read(byte[] file) {
         List<String> rows = new ArrayList<>();
-        Vocabulary<String> headings = new Vocabulary<String>().add("nit", List.of("nit")).add("chamber", List.of("camara"));
-        var table = new StreamedTable<>(headings, Set.of("nit", "chamber"), row -> rows.add(row.apply("nit") + "=" + row.apply("chamber")), progress::add);
+        Vocabulary<String> headings =
+                new Vocabulary<String>().add("nit", List.of("nit")).add("chamber", List.of("camara"));
+        var table = new StreamedTable<>(
+                headings,
+                Set.of("nit", "chamber"),
+                row -> rows.add(row.apply("nit") + "=" + row.apply("chamber")),
+                progress::add);
         new SheetStreamer(new SheetReader()).read("extract", new ByteArrayResource(file), table);
         return rows;
     }

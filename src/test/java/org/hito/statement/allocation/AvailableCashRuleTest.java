@@ -26,14 +26,16 @@ class AvailableCashRuleTest {
 
     @Test
     void theOddPesoGoesToTheLargestRemainderAndThenToTheFirstPayer() {
-        assertThat(divide("10", flow(A, 1, "100"), flow(B, 1, "200"))).containsExactly(share(B, 5, "7"), share(A, 5, "3"));
+        assertThat(divide("10", flow(A, 1, "100"), flow(B, 1, "200")))
+                .containsExactly(share(B, 5, "7"), share(A, 5, "3"));
         assertThat(divide("100", flow(C, 1, "70"), flow(A, 2, "70"), flow(B, 3, "70")))
                 .containsExactly(share(C, 5, "34"), share(A, 5, "33"), share(B, 5, "33"));
     }
 
     @Test
     void laterCashPaysTheUnfundedPartOnTheDayItArrives() {
-        assertThat(divide("100", flow(A, 1, "30"), flow(B, 9, "500"))).containsExactly(share(A, 5, "30"), share(B, 9, "70"));
+        assertThat(divide("100", flow(A, 1, "30"), flow(B, 9, "500")))
+                .containsExactly(share(A, 5, "30"), share(B, 9, "70"));
     }
 
     @Test
@@ -48,7 +50,8 @@ class AvailableCashRuleTest {
     }
 
     private static List<Share> divide(String expense, CashFlow... flows) {
-        return AvailableCashRule.divide(List.of(flows), List.of(new SharedExpense(EXPENSE, day(5), new BigDecimal(expense))));
+        return AvailableCashRule.divide(
+                List.of(flows), List.of(new SharedExpense(EXPENSE, day(5), new BigDecimal(expense))));
     }
 
     private static CashFlow flow(UUID contribution, int day, String amount) {

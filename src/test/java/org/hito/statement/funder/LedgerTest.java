@@ -24,7 +24,8 @@ class LedgerTest {
 
     private static final LocalDate START = LocalDate.of(2027, 1, 1);
     private static final List<UUID> PROJECTS = List.of(new UUID(1, 0), new UUID(1, 1));
-    private static final List<Pledge> PLEDGES = IntStream.range(0, 6).mapToObj(it -> pledge(it, null)).toList();
+    private static final List<Pledge> PLEDGES =
+            IntStream.range(0, 6).mapToObj(it -> pledge(it, null)).toList();
     private static final StatementScope ALL = period(null, null);
     private static final int HISTORIES = 300;
     private static final int DAYS = 20;
@@ -46,7 +47,8 @@ class LedgerTest {
                     charged += share;
                 }
                 assertThat(charged).as("seed %d", seed).isEqualTo(Math.min(cash, history.shared[project]));
-                assertThat(history.units(history.ledger.unfunded(PROJECTS.get(project), ALL))).isEqualTo(history.shared[project] - charged);
+                assertThat(history.units(history.ledger.unfunded(PROJECTS.get(project), ALL)))
+                        .isEqualTo(history.shared[project] - charged);
             }
         }
     }
@@ -62,10 +64,13 @@ class LedgerTest {
 
             assertThat(first).as("seed %d", seed).isEqualTo(new History(seed, days).ledger.accounts(PLEDGES, ALL));
             for (int i = 0; i < PLEDGES.size(); i++) {
-                assertThat(second.get(i).openingBalance()).isEqualTo(first.get(i).balance());
+                assertThat(second.get(i).openingBalance())
+                        .isEqualTo(first.get(i).balance());
                 assertThat(second.get(i).balance()).isEqualTo(whole.get(i).balance());
-                for (var amount : List.<Function<Account, BigDecimal>>of(Account::received, Account::spent, Account::spentByProjects)) {
-                    assertThat(amount.apply(first.get(i)).add(amount.apply(second.get(i)))).isEqualByComparingTo(amount.apply(whole.get(i)));
+                for (var amount : List.<Function<Account, BigDecimal>>of(
+                        Account::received, Account::spent, Account::spentByProjects)) {
+                    assertThat(amount.apply(first.get(i)).add(amount.apply(second.get(i))))
+                            .isEqualByComparingTo(amount.apply(whole.get(i)));
                 }
             }
         }
@@ -82,7 +87,19 @@ class LedgerTest {
     }
 
     private static Pledge pledge(int number, LocalDate withdrawn) {
-        return new Pledge(new UUID(0, number), new UUID(2, 0), PROJECTS.get(number % 2), "Aporte", null, START, withdrawn, true, null, List.of(), "COP", BigDecimal.TEN.pow(12));
+        return new Pledge(
+                new UUID(0, number),
+                new UUID(2, 0),
+                PROJECTS.get(number % 2),
+                "Aporte",
+                null,
+                START,
+                withdrawn,
+                true,
+                null,
+                List.of(),
+                "COP",
+                BigDecimal.TEN.pow(12));
     }
 
     private static StatementScope period(LocalDate from, LocalDate to) {
@@ -124,7 +141,16 @@ class LedgerTest {
         }
 
         private Entry entry(int step, long amount) {
-            return new Entry(new UUID(3, step), START.plusDays(step / 3), BigDecimal.valueOf(amount, scale), "Concepto", null, null, null, null, List.of());
+            return new Entry(
+                    new UUID(3, step),
+                    START.plusDays(step / 3),
+                    BigDecimal.valueOf(amount, scale),
+                    "Concepto",
+                    null,
+                    null,
+                    null,
+                    null,
+                    List.of());
         }
     }
 }

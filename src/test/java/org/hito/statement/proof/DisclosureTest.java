@@ -28,24 +28,54 @@ class DisclosureTest {
     @Test
     void includesOwnMovementsUpToTheEndOfThePeriod() {
         String event = "actor.contribution-received";
-        assertThat(includes(event, Map.of("contribution", PLEDGE, "day", DAY.minusYears(1)))).isTrue();
+        assertThat(includes(event, Map.of("contribution", PLEDGE, "day", DAY.minusYears(1))))
+                .isTrue();
         assertThat(includes(event, Map.of("contribution", PLEDGE, "day", DAY))).isTrue();
-        assertThat(includes(event, Map.of("contribution", PLEDGE, "day", DAY.plusDays(1)))).isFalse();
+        assertThat(includes(event, Map.of("contribution", PLEDGE, "day", DAY.plusDays(1))))
+                .isFalse();
     }
 
     @Test
     void includesOnlyListedProjectExpensesEvenIfTheirEntriesHaveNoId() {
         String event = "project.money-spent";
-        assertThat(includes(event, Map.of("project", PROJECT, "expense", EXPENSE))).isTrue();
-        assertThat(includes(event, Map.of("project", PROJECT, "expense", UUID.randomUUID()))).isFalse();
-        assertThat(includes(event, Map.of("project", PROJECT, "spentOn", DAY, "concept", "Ensayos", "amount", 10))).isTrue();
-        assertThat(includes(event, Map.of("project", PROJECT, "spentOn", DAY, "concept", "Ensayos", "amount", 11))).isFalse();
+        assertThat(includes(event, Map.of("project", PROJECT, "expense", EXPENSE)))
+                .isTrue();
+        assertThat(includes(event, Map.of("project", PROJECT, "expense", UUID.randomUUID())))
+                .isFalse();
+        assertThat(includes(event, Map.of("project", PROJECT, "spentOn", DAY, "concept", "Ensayos", "amount", 10)))
+                .isTrue();
+        assertThat(includes(event, Map.of("project", PROJECT, "spentOn", DAY, "concept", "Ensayos", "amount", 11)))
+                .isFalse();
     }
 
     private static boolean includes(String event, Map<String, Object> data) {
-        Line share = new Line(LineKind.PROJECT_SHARE, DAY, ONE, new Entry(EXPENSE, DAY, TEN, "Ensayos", null, null, null, null, List.of()));
-        Account account = new Account(PLEDGE, UUID.randomUUID(), PROJECT, "Ensayos", null, DAY, true, null, List.of(), "COP", ONE, ZERO, ONE, ZERO, ZERO, ONE, ZERO, List.of(share));
-        FunderStatement statement = new FunderStatement(null, DAY, DAY, "", List.of(), List.of(), List.of(account), List.of(), List.of(), List.of());
-        return new Disclosure(statement).includes(new HistoryEntry("", 1, Instant.EPOCH, null, null, event, null, Map.of(), data, ""));
+        Line share = new Line(
+                LineKind.PROJECT_SHARE,
+                DAY,
+                ONE,
+                new Entry(EXPENSE, DAY, TEN, "Ensayos", null, null, null, null, List.of()));
+        Account account = new Account(
+                PLEDGE,
+                UUID.randomUUID(),
+                PROJECT,
+                "Ensayos",
+                null,
+                DAY,
+                true,
+                null,
+                List.of(),
+                "COP",
+                ONE,
+                ZERO,
+                ONE,
+                ZERO,
+                ZERO,
+                ONE,
+                ZERO,
+                List.of(share));
+        FunderStatement statement = new FunderStatement(
+                null, DAY, DAY, "", List.of(), List.of(), List.of(account), List.of(), List.of(), List.of());
+        return new Disclosure(statement)
+                .includes(new HistoryEntry("", 1, Instant.EPOCH, null, null, event, null, Map.of(), data, ""));
     }
 }

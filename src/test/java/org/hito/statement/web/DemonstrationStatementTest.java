@@ -42,12 +42,19 @@ class DemonstrationStatementTest {
     void followsTheMoneyThroughGatesAndInvoicesToFirms() {
         JsonNode statement = read("director", "");
 
-        assertThat(statement.at("/projects/0/releases").findValuesAsString("gate")).startsWith("G0", "G1", "G2");
+        assertThat(statement.at("/projects/0/releases").findValuesAsString("gate"))
+                .startsWith("G0", "G1", "G2");
         assertThat(statement.findValuesAsString("invoiceNumber")).contains("FE-7731", "FE-2087", "FE-0412");
-        assertThat(statement.at("/initiatives/0/firmsServed").intValue()).isPositive().isEqualTo(jdbc.queryForObject(
-                "SELECT count(DISTINCT organisation) FROM service_delivery WHERE service IN (SELECT id FROM cluster_service WHERE initiative = ?)",
-                Integer.class, agreement.get("initiative")));
-        assertThat(read("director", "&from=2999-01-01").at("/initiatives/0/firmsServed").intValue()).isZero();
+        assertThat(statement.at("/initiatives/0/firmsServed").intValue())
+                .isPositive()
+                .isEqualTo(jdbc.queryForObject(
+                        "SELECT count(DISTINCT organisation) FROM service_delivery WHERE service IN (SELECT id FROM cluster_service WHERE initiative = ?)",
+                        Integer.class,
+                        agreement.get("initiative")));
+        assertThat(read("director", "&from=2999-01-01")
+                        .at("/initiatives/0/firmsServed")
+                        .intValue())
+                .isZero();
     }
 
     @Test
@@ -64,16 +71,23 @@ class DemonstrationStatementTest {
     void theCouncilGetsNothingOfAProjectThatItWasNotShown() {
         JsonNode statement = read("chair", "");
 
-        assertThat(statement.path("contributions").findValuesAsString("id")).isNotEmpty().doesNotContain(agreement.get("id").toString());
+        assertThat(statement.path("contributions").findValuesAsString("id"))
+                .isNotEmpty()
+                .doesNotContain(agreement.get("id").toString());
         assertThat(statement.path("projects")).isEmpty();
     }
 
     private static List<String> dates(JsonNode statement) {
-        return Stream.of("measuredOn", "day").flatMap(it -> statement.findValues(it).stream()).filter(JsonNode::isString).map(JsonNode::asString).toList();
+        return Stream.of("measuredOn", "day")
+                .flatMap(it -> statement.findValues(it).stream())
+                .filter(JsonNode::isString)
+                .map(JsonNode::asString)
+                .toList();
     }
 
     private JsonNode read(String reader, String period) {
-        String path = "/api/actors/%s/statement?initiative=%s".formatted(agreement.get("organisation"), agreement.get("initiative"));
+        String path = "/api/actors/%s/statement?initiative=%s"
+                .formatted(agreement.get("organisation"), agreement.get("initiative"));
         return new ApiClient(port, as).get(reader, path + period).must(200).body();
     }
 }

@@ -96,14 +96,20 @@ class FunderStatementTest {
             long share = total.path("spentByProjects").longValue();
             assertThat(total.path("received").longValue()).isEqualTo(received);
             assertThat(total.path("spent").longValue()).isEqualTo(spent);
-            assertThat(total.path("balance").longValue()).isEqualTo(received - spent - share).isNotNegative();
+            assertThat(total.path("balance").longValue())
+                    .isEqualTo(received - spent - share)
+                    .isNotNegative();
             accounted += spent + share;
         }
         for (JsonNode project : read(funders.get(0).statement()).path("projects")) {
             accounted += project.path("unfunded").longValue();
         }
-        assertThat(accounted).isPositive().isEqualTo(jdbc.queryForObject(
-                "SELECT sum(s.amount) FROM project_spending s JOIN project p ON p.id = s.project WHERE p.initiative = ?", Long.class, stage.initiative()));
+        assertThat(accounted)
+                .isPositive()
+                .isEqualTo(jdbc.queryForObject(
+                        "SELECT sum(s.amount) FROM project_spending s JOIN project p ON p.id = s.project WHERE p.initiative = ?",
+                        Long.class,
+                        stage.initiative()));
     }
 
     @Test
@@ -121,15 +127,25 @@ class FunderStatementTest {
         byte[] pdf = download(funder.statement() + ".pdf");
         PdfUa.mustHold(pdf);
         try (PDDocument paper = Loader.loadPDF(pdf);
-                ReadableWorkbook workbook = new ReadableWorkbook(new ByteArrayInputStream(download(funder.statement() + ".xlsx")))) {
+                ReadableWorkbook workbook =
+                        new ReadableWorkbook(new ByteArrayInputStream(download(funder.statement() + ".xlsx")))) {
             List<Row> rows = new ArrayList<>();
             for (var sheet : workbook.getSheets().toList()) {
                 rows.addAll(sheet.read());
             }
-            String page = Answer.of(mvc, 200, get("/actors/" + funder.id() + "/statement").with(as.visitor(stage.director())));
-            for (String text : List.of(statement.toString(), page, new PDFTextStripper().getText(paper), rows.toString())) {
+            String page = Answer.of(
+                    mvc, 200, get("/actors/" + funder.id() + "/statement").with(as.visitor(stage.director())));
+            for (String text :
+                    List.of(statement.toString(), page, new PDFTextStripper().getText(paper), rows.toString())) {
                 assertThat(text)
-                        .contains(funder.name(), "=1+1", "CPS31", "FE208", "Equipos", "750", statement.at("/documents/0/name").stringValue())
+                        .contains(
+                                funder.name(),
+                                "=1+1",
+                                "CPS31",
+                                "FE208",
+                                "Equipos",
+                                "750",
+                                statement.at("/documents/0/name").stringValue())
                         .doesNotContain(other.name(), other.id(), theirs, "Reservado")
                         .doesNotContainPattern("7[.,]?65[34][.,]?321");
             }
@@ -147,7 +163,24 @@ class FunderStatementTest {
         String dollars = pledge(funder, project, Map.of("currency", "USD"));
         move(dollars, "receipts", 500, "Giro");
         move(pledge(funder, project, Map.of()), "receipts", 30, "Giro");
-        move(pledge(funder, project, Map.of("form", "IN_KIND", "inKind", "STAFF", "quantity", 8, "unit", "horas", "valuation", "COST")), "receipts", 700, "Horas");
+        move(
+                pledge(
+                        funder,
+                        project,
+                        Map.of(
+                                "form",
+                                "IN_KIND",
+                                "inKind",
+                                "STAFF",
+                                "quantity",
+                                8,
+                                "unit",
+                                "horas",
+                                "valuation",
+                                "COST")),
+                "receipts",
+                700,
+                "Horas");
         spend(project, 100);
 
         JsonNode statement = read(funder.statement());
@@ -155,7 +188,8 @@ class FunderStatementTest {
         assertThat(statement.at("/inKindTotals/0/balance").intValue()).isEqualTo(700);
         assertThat(statement.at("/projects/0/unfunded").intValue()).isEqualTo(70);
 
-        JsonNode later = read(funder.statement() + "?contribution=" + dollars + "&from=" + calendar.today().plusDays(1));
+        JsonNode later = read(funder.statement() + "?contribution=" + dollars + "&from="
+                + calendar.today().plusDays(1));
         assertThat(later.path("totals").findValuesAsString("openingBalance")).containsExactly("500");
         assertThat(later.at("/totals/0/received").intValue()).isZero();
     }
@@ -165,8 +199,14 @@ class FunderStatementTest {
         Giver survivor = funder();
         Giver merged = funder();
         List<String> kept = List.of(pledge(survivor, "INITIATIVE", Map.of()), pledge(merged, "INITIATIVE", Map.of()));
-        send(200, "/api/contributions/" + pledge(merged, "INITIATIVE", Map.of()) + "/withdraw", Map.of("grounds", "Ya no lo da."));
-        send(200, "/api/actors/" + survivor.id() + "/merge", Map.of("other", merged.id(), "grounds", "Es la misma entidad."));
+        send(
+                200,
+                "/api/contributions/" + pledge(merged, "INITIATIVE", Map.of()) + "/withdraw",
+                Map.of("grounds", "Ya no lo da."));
+        send(
+                200,
+                "/api/actors/" + survivor.id() + "/merge",
+                Map.of("other", merged.id(), "grounds", "Es la misma entidad."));
 
         JsonNode statement = read(survivor.statement());
         assertThat(statement.path("contributions").findValuesAsString("id")).containsExactlyInAnyOrderElementsOf(kept);
@@ -181,7 +221,9 @@ class FunderStatementTest {
         stage = scene.registered();
         String own = pledge(funder, "INITIATIVE", Map.of());
 
-        assertThat(read(funder.statement()).toString()).contains(own).doesNotContain(foreign, foreignInitiative.toString());
+        assertThat(read(funder.statement()).toString())
+                .contains(own)
+                .doesNotContain(foreign, foreignInitiative.toString());
         UUID outsider = scene.person("outsider", "DIRECTOR");
         for (String format : List.of("", ".pdf", ".xlsx")) {
             String path = funder.statement() + format;
@@ -208,7 +250,9 @@ class FunderStatementTest {
     private long movements(Giver funder, String kind) {
         return jdbc.queryForObject(
                 "SELECT sum(m.amount) FROM contribution_movement m JOIN contribution c ON c.id = m.contribution WHERE c.organisation = ?::uuid AND m.kind = ?",
-                Long.class, funder.id(), kind);
+                Long.class,
+                funder.id(),
+                kind);
     }
 
     /** A project whose first gate has released enough for every test. */
@@ -218,15 +262,21 @@ class FunderStatementTest {
                 null,
                 new Idea("Marca", ProjectKind.TRADE, "s", "t", Intervention.ONE_TO_ONE, "b"),
                 List.of(ExpectedResult.promised("r", "i", BigDecimal.ZERO, BigDecimal.ONE)),
-                Budget.estimated(BigDecimal.valueOf(50_000_000), BigDecimal.ONE, BigDecimal.valueOf(500_000_000), BigDecimal.ONE));
-        return scene.as(stage.director(), () -> scene.inTransaction(() -> {
-            UUID id = projects.add(proposal, stage.director()).id();
-            projects.change(id, it -> {
-                it.decide(GateOutcome.GO, null, true, calendar.startOf(calendar.today()));
-                return it;
-            });
-            return projects.enter(id, Gate.G1, Gate.G0).id().toString();
-        }));
+                Budget.estimated(
+                        BigDecimal.valueOf(50_000_000),
+                        BigDecimal.ONE,
+                        BigDecimal.valueOf(500_000_000),
+                        BigDecimal.ONE));
+        return scene.as(
+                stage.director(),
+                () -> scene.inTransaction(() -> {
+                    UUID id = projects.add(proposal, stage.director()).id();
+                    projects.change(id, it -> {
+                        it.decide(GateOutcome.GO, null, true, calendar.startOf(calendar.today()));
+                        return it;
+                    });
+                    return projects.enter(id, Gate.G1, Gate.G0).id().toString();
+                }));
     }
 
     private Giver funder() {
@@ -236,24 +286,64 @@ class FunderStatementTest {
 
     private String pledge(Giver funder, String project, Map<String, Object> changes) {
         Map<String, Object> data = new HashMap<>(Map.of(
-                "initiative", stage.initiative(), "project", project, "contributor", funder.name(), "source", "PRIVATE", "form", "CASH",
-                "amount", 10_000_000, "currency", "COP", "due", calendar.today().plusYears(1), "purpose", "Estudios"));
+                "initiative",
+                stage.initiative(),
+                "project",
+                project,
+                "contributor",
+                funder.name(),
+                "source",
+                "PRIVATE",
+                "form",
+                "CASH",
+                "amount",
+                10_000_000,
+                "currency",
+                "COP",
+                "due",
+                calendar.today().plusYears(1),
+                "purpose",
+                "Estudios"));
         data.putAll(changes);
         return submit(201, "/api/contributions", data);
     }
 
     private void move(String contribution, String kind, int amount, String concept) {
-        submit(200, "/api/contributions/" + contribution + "/" + kind, Map.of("day", calendar.today(), "amount", amount, "concept", concept));
+        submit(
+                200,
+                "/api/contributions/" + contribution + "/" + kind,
+                Map.of("day", calendar.today(), "amount", amount, "concept", concept));
     }
 
     private void spend(String project, int amount, String... evidence) {
-        submit(201, "/api/projects/" + project + "/spendings", Map.of(
-                "spentOn", calendar.today(), "amount", amount, "concept", "Feria", "payee", "Imprenta", "purpose", "EVENTS",
-                "contractNumber", "CPS31", "invoiceNumber", "FE208", "budgetLine", "Equipos", "evidence", evidence));
+        submit(
+                201,
+                "/api/projects/" + project + "/spendings",
+                Map.of(
+                        "spentOn",
+                        calendar.today(),
+                        "amount",
+                        amount,
+                        "concept",
+                        "Feria",
+                        "payee",
+                        "Imprenta",
+                        "purpose",
+                        "EVENTS",
+                        "contractNumber",
+                        "CPS31",
+                        "invoiceNumber",
+                        "FE208",
+                        "budgetLine",
+                        "Equipos",
+                        "evidence",
+                        evidence));
     }
 
     private String submit(int status, String path, Map<String, Object> data) {
-        return JSON.readTree(send(status, path, Map.of("data", data))).path("id").asString();
+        return JSON.readTree(send(status, path, Map.of("data", data)))
+                .path("id")
+                .asString();
     }
 
     private String send(int status, String path, Map<String, Object> body) {

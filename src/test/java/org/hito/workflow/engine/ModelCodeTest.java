@@ -3,9 +3,6 @@ package org.hito.workflow.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hito.workflow.engine.ModelFile.camunda;
 
-import org.hito.command.CommandRoute;
-import org.hito.workflow.task.FormCommand;
-import org.hito.testing.Declared;
 import java.beans.Introspector;
 import java.io.File;
 import java.io.IOException;
@@ -26,6 +23,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.testing.Declared;
+import org.hito.workflow.task.FormCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,7 +87,8 @@ class ModelCodeTest {
                 .collect(Collectors.toCollection(TreeSet::new));
         // This command draws its form by itself.
         used.add("council/show-of-hands");
-        Map<String, String> byId = forms().map(ModelCodeTest::name).collect(Collectors.toMap(it -> it.split("/")[1], it -> it));
+        Map<String, String> byId =
+                forms().map(ModelCodeTest::name).collect(Collectors.toMap(it -> it.split("/")[1], it -> it));
         Declared.implementationsOf(FormCommand.class)
                 .flatMap(it -> Stream.ofNullable(it.getAnnotation(CommandRoute.class)))
                 .forEach(it -> used.add(byId.getOrDefault(it.name(), it.name())));

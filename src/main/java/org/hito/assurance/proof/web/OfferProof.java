@@ -6,10 +6,10 @@ import org.hito.assurance.proof.ProofShelf;
 import org.hito.assurance.proof.ProofShelf.Kept;
 import org.hito.assurance.proof.Proofs;
 import org.hito.assurance.proof.Proofs.Proof;
+import org.hito.assurance.proof.SendProof;
 import org.hito.identity.People;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
-import org.hito.assurance.proof.SendProof;
 
 /** A proof is prepared first, so that its hash stands on the page before it is taken away. */
 @Component

@@ -4,13 +4,13 @@ import io.swagger.v3.oas.annotations.Operation;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.hito.assurance.proof.Proofs;
+import org.hito.assurance.proof.SendProof;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.ExpensiveExport;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
-import org.hito.assurance.proof.SendProof;
 
 /** Proofs as one file each. */
 @RestController

@@ -23,7 +23,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class GoalApi {
 
-    private static final String PAGING = "`limit` and `after` page through initiatives. The counts cover one page, so add the pages up.";
+    private static final String PAGING =
+            "`limit` and `after` page through initiatives. The counts cover one page, so add the pages up.";
 
     private final Goals goals;
     private final GoalSubjects subjects;
@@ -41,7 +42,9 @@ class GoalApi {
 
     @GetMapping("/api/goals")
     @Operation(summary = "List the regional goals by code, with retired goals last")
-    PageOf<Goal> all(@RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<Goal> all(
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(goals.all(), after, PageLimit.of(limit), Goal::id);
     }
 
@@ -53,21 +56,34 @@ class GoalApi {
 
     @GetMapping("/api/goals/progress")
     @Operation(summary = "Report progress by regional goal, and the work without a goal", description = PAGING)
-    PageOf<GoalProgress> progress(@RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<GoalProgress> progress(
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return report.page(after, PageLimit.of(limit));
     }
 
     @GetMapping("/api/goals/{id}/progress")
     @Operation(summary = "Report the progress of one regional goal", description = PAGING)
-    PageOf<GoalProgress> progressOfGoal(@PathVariable String id, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<GoalProgress> progressOfGoal(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return report.page(goals.get(id), after, PageLimit.of(limit));
     }
 
     @GetMapping("/api/initiatives/{id}/goals")
     @Operation(summary = "Report the progress of an initiative by regional goal")
-    PageOf<GoalProgress> progressOfInitiative(@PathVariable String id, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
-        List<GoalProgress> rows = report.of(List.of(access.visible(Ids.ofInitiative(id)).id()));
-        return PageOf.of(rows, after, PageLimit.of(limit), it -> it.goal() == null ? "none" : it.goal().id());
+    PageOf<GoalProgress> progressOfInitiative(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        List<GoalProgress> rows =
+                report.of(List.of(access.visible(Ids.ofInitiative(id)).id()));
+        return PageOf.of(
+                rows,
+                after,
+                PageLimit.of(limit),
+                it -> it.goal() == null ? "none" : it.goal().id());
     }
 
     @GetMapping("/api/goal-links/{id}")

@@ -48,7 +48,8 @@ class ReportDownload {
     private final Moments moments;
 
     ReportDownload(
-            GatherReport gather, GoalReport goalReport,
+            GatherReport gather,
+            GoalReport goalReport,
             ReportPaper paper,
             ReportWorkbook workbook,
             ReportProgress progress,
@@ -96,7 +97,8 @@ class ReportDownload {
         Filter filter = new Filter(status, phase, q, late, mine);
         boolean pdf = format.equals("pdf");
         List<Chapter> chapters = gather.of(filter, first, last);
-        List<GoalProgress> goals = goalReport.of(chapters.stream().map(it -> it.line().initiative().id()).toList());
+        List<GoalProgress> goals = goalReport.of(
+                chapters.stream().map(it -> it.line().initiative().id()).toList());
         byte[] report = pdf ? paper.print(chapters, goals, first, last) : workbook(chapters, goals);
         progress.end();
         return file("hito-" + last + "." + format, pdf ? MediaType.APPLICATION_PDF : XLSX, report);
@@ -106,7 +108,8 @@ class ReportDownload {
     @ExpensiveExport
     @Operation(summary = "Download the progress by regional goal as a PDF")
     ResponseEntity<byte[]> goalsPdf() {
-        return file("hito-goals-" + calendar.today() + ".pdf", MediaType.APPLICATION_PDF, paper.print(goalReport.all()));
+        return file(
+                "hito-goals-" + calendar.today() + ".pdf", MediaType.APPLICATION_PDF, paper.print(goalReport.all()));
     }
 
     @GetMapping({"/goals/progress.xlsx", "/api/goals/progress.xlsx"})

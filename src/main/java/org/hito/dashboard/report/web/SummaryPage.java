@@ -41,7 +41,11 @@ class SummaryPage {
         model.addAttribute("filter", filter);
         model.addAttribute("filtered", !filter.equals(Filter.ALL));
         model.addAttribute("summary", preview.summary());
-        model.addAttribute("goals", goalReport.of(preview.summary().lines().stream().map(it -> it.initiative().id()).toList()));
+        model.addAttribute(
+                "goals",
+                goalReport.of(preview.summary().lines().stream()
+                        .map(it -> it.initiative().id())
+                        .toList()));
         model.addAttribute("complete", preview.complete());
         model.addAttribute("today", calendar.today());
         return "report/summary";

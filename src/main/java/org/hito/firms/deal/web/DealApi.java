@@ -24,7 +24,10 @@ class DealApi {
 
     @GetMapping("/api/initiatives/{id}/deals")
     @Operation(summary = "List the sales of an initiative, with or without an event, newest first")
-    PageOf<Deal> all(@PathVariable String id, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<Deal> all(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(deals.ofInitiative(Ids.ofInitiative(id)), after, PageLimit.of(limit), Deal::id);
     }
 }

@@ -1,11 +1,11 @@
 package org.hito.firms.deal.web;
 
-import org.hito.firms.deal.EncounterDeal;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.firms.deal.AgreedContact;
 import org.hito.firms.deal.Deal;
 import org.hito.firms.deal.Deals;
+import org.hito.firms.deal.EncounterDeal;
 import org.hito.firms.deal.EncounterResults;
 import org.hito.firms.deal.ResultsBy;
 import org.hito.firms.encounter.Encounter;

@@ -121,9 +121,7 @@ class EncounterPages {
         model.addAttribute("meetings", encounters.meetings(it.id()));
         model.addAttribute("contacts", deals.contacts(it.id()));
         model.addAttribute("deals", deals.of(it.id()));
-        model.addAttribute(
-                "sold",
-                Deals.totals(deals.of(it.id())));
+        model.addAttribute("sold", Deals.totals(deals.of(it.id())));
         model.addAttribute("records", commands.permits(ConveneEncounter.class, initiatives.get(it.initiative())));
         model.addAttribute("plans", commands.permits(PlanMeetings.class, it));
         model.addAttribute("changes", commands.permits(ChangeEncounter.class, it));

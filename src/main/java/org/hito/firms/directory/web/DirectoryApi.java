@@ -29,17 +29,25 @@ class DirectoryApi {
 
     @GetMapping("/api/initiatives/{id}/directory")
     @Operation(summary = "Search what the firms of an initiative offer and seek")
-    PageOf<Listing> forTeam(@PathVariable String id, @RequestParam(defaultValue = "") String q,
-            @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<Listing> forTeam(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "") String q,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return listings.search(Ids.ofInitiative(id), q, after, PageLimit.of(limit));
     }
 
     @OpenToFirms
     @TodayOnly
     @GetMapping("/api/firm/initiatives/{id}/directory")
-    @Operation(summary = "Search the directory of an initiative in which your firm participates", description = "For firm accounts.")
-    PageOf<Listing.SharedListing> forFirm(@PathVariable String id, @RequestParam(defaultValue = "") String q,
-            @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    @Operation(
+            summary = "Search the directory of an initiative in which your firm participates",
+            description = "For firm accounts.")
+    PageOf<Listing.SharedListing> forFirm(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "") String q,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return own.search(own.participant(id), q, after, PageLimit.of(limit));
     }
 }

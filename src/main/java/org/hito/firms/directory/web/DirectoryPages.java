@@ -32,7 +32,8 @@ class DirectoryPages {
     private final InitiativeFrames frames;
     private final Commands commands;
 
-    DirectoryPages(Listings listings, OwnDirectory own, InitiativeAccess access, InitiativeFrames frames, Commands commands) {
+    DirectoryPages(
+            Listings listings, OwnDirectory own, InitiativeAccess access, InitiativeFrames frames, Commands commands) {
         this.listings = listings;
         this.own = own;
         this.access = access;
@@ -41,14 +42,21 @@ class DirectoryPages {
     }
 
     @GetMapping("/initiatives/{id}/directory")
-    String forTeam(@PathVariable String id, @RequestParam(defaultValue = "") String q, @RequestParam(required = false) @Nullable String after, Model model) {
+    String forTeam(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "") String q,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         PageOf<Listing> found = listings.search(initiative.id(), q, after, PageLimit.DEFAULT);
         model.addAttribute("listings", found);
         model.addAttribute("q", q);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("mayPublish", commands.permits(AddListing.class, initiative));
-        model.addAttribute("mayWithdraw", !found.items().isEmpty() && commands.permits(WithdrawListing.class, found.items().get(0)));
+        model.addAttribute(
+                "mayWithdraw",
+                !found.items().isEmpty()
+                        && commands.permits(WithdrawListing.class, found.items().get(0)));
         return "business/directory";
     }
 
@@ -56,7 +64,11 @@ class DirectoryPages {
     @OpenToFirms
     @TodayOnly
     @GetMapping("/firm/initiatives/{id}/directory")
-    String forFirm(@PathVariable String id, @RequestParam(defaultValue = "") String q, @RequestParam(required = false) @Nullable String after, Model model) {
+    String forFirm(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "") String q,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
         OwnDirectory.Participant reader = own.participant(id);
         model.addAttribute("listings", own.search(reader, q, after, PageLimit.DEFAULT));
         model.addAttribute("q", q);

@@ -1,11 +1,11 @@
 package org.hito.firms.directory.web;
 
-import org.hito.workflow.task.StartFormPage;
 import org.hito.command.NotACommand;
 import org.hito.firms.directory.PublishOwnListing;
 import org.hito.identity.OpenToFirms;
 import org.hito.platform.Ids;
 import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.StartFormPage;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.util.MultiValueMap;

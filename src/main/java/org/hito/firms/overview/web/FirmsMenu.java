@@ -27,7 +27,8 @@ class FirmsMenu {
 
     @Bean
     SectionPage needsSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 30, "menu.initiative.needs", "/needs").including("/referrals")
+        return SectionPage.of(InitiativeSection.FIRMS, 30, "menu.initiative.needs", "/needs")
+                .including("/referrals")
                 .when(Reader::seesWork);
     }
 
@@ -44,7 +45,9 @@ class FirmsMenu {
 
     @Bean
     SectionPage tradeSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 55, "menu.initiative.trade", "/directory").including("/deals").when(Reader::seesWork);
+        return SectionPage.of(InitiativeSection.FIRMS, 55, "menu.initiative.trade", "/directory")
+                .including("/deals")
+                .when(Reader::seesWork);
     }
 
     @Bean

@@ -1,12 +1,12 @@
 package org.hito.firms.overview.web;
 
-import org.hito.firms.referral.Referral;
-import java.util.List;
-import org.hito.firms.referral.Referrals;
 import io.swagger.v3.oas.annotations.Operation;
+import java.util.List;
 import java.util.UUID;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.Needs;
+import org.hito.firms.referral.Referral;
+import org.hito.firms.referral.Referrals;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -48,7 +48,10 @@ class NeedApi {
 
     @GetMapping("/api/needs/{id}/referrals")
     @Operation(summary = "List the referrals of a need, newest first")
-    PageOf<Referral> referrals(@PathVariable String id, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<Referral> referrals(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(referrals.of(List.of(needs.get(of(id)))), after, PageLimit.of(limit), Referral::id);
     }
 

@@ -1,6 +1,5 @@
 package org.hito.firms.overview.web;
 
-import org.hito.firms.referral.Referrals;
 import java.util.List;
 import java.util.UUID;
 import org.hito.command.Commands;
@@ -15,6 +14,7 @@ import org.hito.firms.need.RecordNeed;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.firms.question.FirmQuestions;
 import org.hito.firms.question.RecordOutcome;
+import org.hito.firms.referral.Referrals;
 import org.hito.identity.People;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
@@ -52,7 +52,8 @@ class NeedPages {
             InitiativeFrames frames,
             People people,
             Initiatives initiatives,
-            Commands commands, Referrals referrals) {
+            Commands commands,
+            Referrals referrals) {
         this.needs = needs;
         this.record = record;
         this.questions = questions;

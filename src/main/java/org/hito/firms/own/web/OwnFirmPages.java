@@ -1,7 +1,5 @@
 package org.hito.firms.own.web;
 
-import org.hito.organisation.register.Organisation;
-import org.hito.firms.directory.OwnDirectory;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.UUID;
@@ -9,6 +7,7 @@ import java.util.function.Consumer;
 import org.hito.command.Commands;
 import org.hito.command.SentForm;
 import org.hito.command.Target;
+import org.hito.firms.directory.OwnDirectory;
 import org.hito.firms.own.AnswerOwnQuestion;
 import org.hito.firms.own.OwnFirm;
 import org.hito.firms.own.StateOwnNeed;
@@ -22,6 +21,7 @@ import org.hito.form.FormInvalid;
 import org.hito.identity.OpenToFirms;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
+import org.hito.organisation.register.Organisation;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.FormCommands;
@@ -57,7 +57,12 @@ class OwnFirmPages {
     private final OwnDirectory directory;
 
     OwnFirmPages(
-            OwnFirm firm, Initiatives initiatives, TaskBrowserForm browser, FormCommands commands, Commands runner, OwnDirectory directory) {
+            OwnFirm firm,
+            Initiatives initiatives,
+            TaskBrowserForm browser,
+            FormCommands commands,
+            Commands runner,
+            OwnDirectory directory) {
         this.firm = firm;
         this.initiatives = initiatives;
         this.browser = browser;

@@ -24,7 +24,11 @@ class CorrespondenceApi {
 
     @GetMapping("/api/initiatives/{id}/letters")
     @Operation(summary = "List or search the letters of an initiative, the newest first")
-    PageOf<FiledLetter> all(@PathVariable String id, @RequestParam(defaultValue = "") String q, @RequestParam(required = false) @Nullable String after, @RequestParam(required = false) @Nullable Integer limit) {
+    PageOf<FiledLetter> all(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "") String q,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
         return letters.of(Ids.ofInitiative(id), q, after, PageLimit.of(limit));
     }
 

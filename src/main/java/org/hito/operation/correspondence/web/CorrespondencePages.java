@@ -32,7 +32,12 @@ class CorrespondencePages {
     private final Documents documents;
     private final Commands commands;
 
-    CorrespondencePages(Correspondence letters, InitiativeAccess access, InitiativeFrames frames, Documents documents, Commands commands) {
+    CorrespondencePages(
+            Correspondence letters,
+            InitiativeAccess access,
+            InitiativeFrames frames,
+            Documents documents,
+            Commands commands) {
         this.letters = letters;
         this.access = access;
         this.frames = frames;
@@ -42,11 +47,16 @@ class CorrespondencePages {
 
     @Bean
     static SectionPage lettersSectionPage() {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 75, "letters.title", "/letters").when(SectionPage.Reader::seesWork);
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 75, "letters.title", "/letters")
+                .when(SectionPage.Reader::seesWork);
     }
 
     @GetMapping("/initiatives/{id}/letters")
-    String all(@PathVariable String id, @RequestParam(defaultValue = "") String q, @RequestParam(required = false) @Nullable String after, Model model) {
+    String all(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "") String q,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         model.addAttribute("letters", letters.of(initiative.id(), q, after, PageLimit.DEFAULT));
         model.addAttribute("q", q);

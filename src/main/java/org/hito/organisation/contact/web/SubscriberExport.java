@@ -1,11 +1,11 @@
 package org.hito.organisation.contact.web;
 
-import org.hito.organisation.contact.NewsSubscribers;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import java.nio.charset.StandardCharsets;
+import org.hito.organisation.contact.NewsSubscribers;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.Csv;
@@ -31,10 +31,16 @@ class SubscriberExport {
     @TodayOnly
     @ExpensiveExport
     @Operation(summary = "Export the contacts who consented to news")
-    @ApiResponse(responseCode = "200", description = "One row for each address, in UTF-8", content = @Content(mediaType = "text/csv", schema = @Schema(type = "string", format = "binary")))
+    @ApiResponse(
+            responseCode = "200",
+            description = "One row for each address, in UTF-8",
+            content = @Content(mediaType = "text/csv", schema = @Schema(type = "string", format = "binary")))
     ResponseEntity<byte[]> csv(@PathVariable String id) {
         StringBuilder csv = new StringBuilder("\ufeffEmail,Name,Company,Position,Consent date\r\n");
-        subscribers.export(Ids.ofInitiative(id)).forEach(it -> csv.append(Csv.line(it.mail(), it.name(), it.organisation(), it.position(), it.consentedOn())));
+        subscribers
+                .export(Ids.ofInitiative(id))
+                .forEach(it ->
+                        csv.append(Csv.line(it.mail(), it.name(), it.organisation(), it.position(), it.consentedOn())));
         return ResponseEntity.ok()
                 .contentType(new MediaType("text", "csv", StandardCharsets.UTF_8))
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"newsletter-contacts.csv\"")

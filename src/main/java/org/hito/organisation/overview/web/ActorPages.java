@@ -1,6 +1,5 @@
 package org.hito.organisation.overview.web;
 
-import org.hito.organisation.contact.NewsSubscribers;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
@@ -16,6 +15,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.InitiativeFrames;
+import org.hito.organisation.contact.NewsSubscribers;
 import org.hito.organisation.funding.Contribution;
 import org.hito.organisation.funding.ContributionSource;
 import org.hito.organisation.funding.ContributionStatus;
@@ -109,7 +109,8 @@ class ActorPages {
             Contributions contributions,
             ProjectsFunded projects,
             InitiativeAccess access,
-            InitiativeFrames frames, NewsSubscribers subscribers) {
+            InitiativeFrames frames,
+            NewsSubscribers subscribers) {
         this.register = register;
         this.contributions = contributions;
         this.projects = projects;
@@ -132,7 +133,8 @@ class ActorPages {
         model.addAttribute("shown", frames.of(initiative));
         model.addAttribute(
                 "groups", groups.stream().filter(it -> !it.actors().isEmpty()).toList());
-        model.addAttribute("mayExportContacts", subscribers.permission(initiative).isGranted());
+        model.addAttribute(
+                "mayExportContacts", subscribers.permission(initiative).isGranted());
         model.addAttribute("required", KindGroup.REQUIRED);
         model.addAttribute("missing", verdict.missing());
         model.addAttribute("reasons", verdict.reasons());

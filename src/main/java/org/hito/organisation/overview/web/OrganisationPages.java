@@ -1,6 +1,5 @@
 package org.hito.organisation.overview.web;
 
-import org.hito.organisation.activity.OrganisationActivities;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.command.None;
 import org.hito.initiative.Initiative;
+import org.hito.organisation.activity.OrganisationActivities;
 import org.hito.organisation.contact.Contacts;
 import org.hito.organisation.enrolment.Enrolment;
 import org.hito.organisation.enrolment.Enrolments;
@@ -66,7 +66,8 @@ class OrganisationPages {
             EnrolmentViews enrolmentViews,
             Glances glances,
             MessageSource messages,
-            Commands commands, OrganisationActivities activities) {
+            Commands commands,
+            OrganisationActivities activities) {
         this.organisations = organisations;
         this.givenAndReceived = givenAndReceived;
         this.contacts = contacts;

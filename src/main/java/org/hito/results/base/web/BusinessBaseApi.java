@@ -44,7 +44,11 @@ class BusinessBaseApi {
     @NotACommand(NotACommand.Reason.UPLOAD)
     @ResponseStatus(HttpStatus.CREATED)
     @Operation(summary = "Count the business base in an extract of the mercantile register")
-    BusinessBase load(@PathVariable String id, @RequestParam MultipartFile file, @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate asOf, @RequestParam(defaultValue = "") String source) {
+    BusinessBase load(
+            @PathVariable String id,
+            @RequestParam MultipartFile file,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate asOf,
+            @RequestParam(defaultValue = "") String source) {
         return load.execute(access.visible(Ids.ofInitiative(id)), file.getResource(), asOf, source);
     }
 }

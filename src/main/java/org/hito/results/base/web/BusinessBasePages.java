@@ -1,6 +1,5 @@
 package org.hito.results.base.web;
 
-import org.hito.platform.web.LargeUpload;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.LocalDate;
 import java.util.Map;
@@ -16,6 +15,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.TooLarge;
 import org.hito.platform.file.WrongFileType;
+import org.hito.platform.web.LargeUpload;
 import org.hito.results.base.BusinessBases;
 import org.hito.results.base.DefineClusterCodes;
 import org.hito.results.base.LoadExtract;
@@ -42,7 +42,12 @@ class BusinessBasePages {
     private final InitiativeFrames frames;
     private final Commands commands;
 
-    BusinessBasePages(BusinessBases bases, LoadExtract load, InitiativeAccess access, InitiativeFrames frames, Commands commands) {
+    BusinessBasePages(
+            BusinessBases bases,
+            LoadExtract load,
+            InitiativeAccess access,
+            InitiativeFrames frames,
+            Commands commands) {
         this.bases = bases;
         this.load = load;
         this.access = access;
@@ -71,10 +76,19 @@ class BusinessBasePages {
 
     @PostMapping(path = BusinessBases.PAGE, consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
     @NotACommand(NotACommand.Reason.UPLOAD)
-    String load(@PathVariable String id, @RequestParam MultipartFile file, @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate asOf, @RequestParam(defaultValue = "") String source, Model model, RedirectAttributes flash, HttpServletResponse response) {
+    String load(
+            @PathVariable String id,
+            @RequestParam MultipartFile file,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate asOf,
+            @RequestParam(defaultValue = "") String source,
+            Model model,
+            RedirectAttributes flash,
+            HttpServletResponse response) {
         try {
             load.execute(access.visible(Ids.ofInitiative(id)), file.getResource(), asOf, source);
-            return new Redirect(BusinessBases.PAGE.replace("{id}", id), Map.of()).notice("base.loaded").send(flash);
+            return new Redirect(BusinessBases.PAGE.replace("{id}", id), Map.of())
+                    .notice("base.loaded")
+                    .send(flash);
         } catch (BadInput | TooLarge | WrongFileType rejection) {
             response.setStatus(rejection.status().value());
             model.addAttribute("rejection", rejection);
