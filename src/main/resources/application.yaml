@@ -158,3 +158,5 @@ logging:
     org.springdoc: ERROR
     # says on every start that migrations may come out of order
     org.flywaydb.core.internal.command.DbMigrate: ERROR
+    # keep_past makes PostgreSQL report each object that already exists
+    org.flywaydb.core.internal.sqlscript.DefaultSqlScriptExecutor: ERROR
