@@ -74,6 +74,9 @@ class ToldDemonstrationIT {
     private static final Pattern OF_PROGRAMS =
             Pattern.compile("\\b[A-Z][a-z]\\w*_\\w+|^[a-z]+([.-][a-z]+)+(:\\d+)?$|^[a-z]+([A-Z][a-z]+)+$");
 
+    /** People type these values, although they look like keys. */
+    private static final Set<String> TYPED_IDENTIFIERS = Set.of("listingWebsite", "questionnaireId");
+
     private static final Pattern LONG_NUMBER = Pattern.compile("\\d{5,}|\\d+\\.\\d{1,2}");
 
     /** What is left where a name is missing. */
@@ -207,7 +210,8 @@ class ToldDemonstrationIT {
         entries().forEach(stream -> stream.stream()
                 .peek(it -> seen.add(it.event()))
                 .forEach(entry -> reading.lines(entry).stream()
-                        .filter(it -> isRaw(it.after(), constants)
+                        .filter(it -> !TYPED_IDENTIFIERS.contains(it.key()))
+.filter(it -> isRaw(it.after(), constants)
                                 || it.after().equals("null")
                                 || OF_PROGRAMS.matcher(it.after()).find()
                                         && !it.after().matches(".*\\.(pdf|csv)")
