@@ -211,7 +211,7 @@ class ToldDemonstrationIT {
                 .peek(it -> seen.add(it.event()))
                 .forEach(entry -> reading.lines(entry).stream()
                         .filter(it -> !TYPED_IDENTIFIERS.contains(it.key()))
-.filter(it -> isRaw(it.after(), constants)
+                        .filter(it -> isRaw(it.after(), constants)
                                 || it.after().equals("null")
                                 || OF_PROGRAMS.matcher(it.after()).find()
                                         && !it.after().matches(".*\\.(pdf|csv)")

@@ -12,11 +12,14 @@ public final class ActivityCodes {
     private static final Pattern CLASS =
             Pattern.compile("(?s)(?:[A-Ua-u][ -]?)?([0-9]{3,4})(?:[0-9]{2})?(?:[^0-9].*)?");
 
+    /** A spreadsheet may have formatted the code as a number. */
+    private static final Pattern THOUSANDS = Pattern.compile("(?<=^[0-9])[., ](?=[0-9]{3})");
+
     private ActivityCodes() {}
 
     /** The four digits of a class. It accepts a section letter, a subclass, a name after the code, and a lost leading zero. */
     public static Optional<String> classOf(String written) {
-        Matcher code = CLASS.matcher(written);
+        Matcher code = CLASS.matcher(THOUSANDS.matcher(written).replaceFirst(""));
         return code.matches() ? Optional.of("0".repeat(4 - code.group(1).length()) + code.group(1)) : Optional.empty();
     }
 

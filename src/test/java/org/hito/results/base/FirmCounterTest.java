@@ -3,6 +3,7 @@ package org.hito.results.base;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -80,8 +81,10 @@ class FirmCounterTest {
                                         ? List.of("ACTIVA", "Activo")
                                         : List.of("Cancelada", "MATRÍCULA CANCELADA LEY 1429")),
                 ExtractColumn.ACTIVITY,
-                        any(random, List.of("%d", "%04d", "D%04d", "%d.0", "%04d - Nombre"))
-                                .formatted(it.code),
+                        String.format(
+                                Locale.ROOT,
+                                any(random, List.of("%d", "%04d", "D%04d", "%d.0", "%,d", "%04d - Nombre")),
+                                it.code),
                 ExtractColumn.CHAMBER,
                         it.local ? any(random, List.of("MEDELLIN PARA ANTIOQUIA", "Cámara de Medellín")) : "BOGOTA");
     }
