@@ -65,14 +65,17 @@ public class TeamAccess {
     }
 
     private Permission memberPermission(UUID initiative, Supplier<InitiativeStatus> status) {
-        return team.has(initiative, people.current().id())
+        return !memberships(initiative).isEmpty()
                 ? status.get().work()
                 : Permission.granted().unless(true, () -> new NotAllowed("problem.team-members-only"));
     }
 
     private boolean runs(UUID initiative) {
-        return team.membershipsOf(people.current().id(), List.of(initiative)).stream()
-                .anyMatch(it -> it.role() != TeamRole.SECRETARY);
+        return memberships(initiative).stream().anyMatch(it -> it.role() != TeamRole.SECRETARY);
+    }
+
+    private List<Team.Member> memberships(UUID initiative) {
+        return team.membershipsOf(people.current().id(), List.of(initiative));
     }
 
     /** Refuses others than its director and professional, and everybody while it is on hold or closed. */
@@ -94,9 +97,7 @@ public class TeamAccess {
 
     /** Whether the acting person may read the confidential records of an initiative, as a team member or an auditor. */
     public boolean readsConfidential(UUID initiative) {
-        return people.current().has(Role.AUDITOR)
-                || !team.membershipsOf(people.current().id(), List.of(initiative))
-                        .isEmpty();
+        return people.current().has(Role.AUDITOR) || !memberships(initiative).isEmpty();
     }
 
     /**
