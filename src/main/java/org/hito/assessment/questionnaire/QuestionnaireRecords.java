@@ -6,7 +6,10 @@ import org.hito.audit.Comparison;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
+import org.hito.identity.People;
+import org.hito.identity.Role;
 import org.springframework.stereotype.Component;
 
 /** Declares loaded questionnaires. The audit log has the hash of each file instead of its content. */
@@ -26,9 +29,11 @@ class QuestionnaireRecords implements RecordDeclaration {
     private static final String NAME = "questionnaire";
 
     private final TrailedRows rows;
+    private final People people;
 
-    QuestionnaireRecords(TrailedRows rows) {
+    QuestionnaireRecords(TrailedRows rows, People people) {
         this.rows = rows;
+        this.people = people;
     }
 
     @Override
@@ -37,7 +42,14 @@ class QuestionnaireRecords implements RecordDeclaration {
                 .events(LOADED, WITHDRAWN)
                 .page(Questionnaires.PAGE)
                 .shownOn(PageContent.list(Questionnaires.PAGE, NAME))
-                .notSearchable("Questionnaires are settings, and one page lists them all")
+                .searchable(Searchable.of(
+                                NAME,
+                                "(SELECT * FROM assessment_questionnaire WHERE NOT withdrawn) it",
+                                "it.title",
+                                Questionnaires.PAGE)
+                        .matching("it.title || ' ' || it.title_en")
+                        .withoutInitiative()
+                        .visibleIf(scope -> String.valueOf(people.current().has(Role.ADMINISTRATOR))))
                 .comparedBy(this::comparisons));
     }
 

@@ -3,6 +3,7 @@ package org.hito.organisation.activity;
 import java.util.List;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationLiveTable;
@@ -56,10 +57,20 @@ public class OrganisationActivities implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(TYPE.liveTable(OrganisationLiveTable.rows("activity-codes", WITH_CODES, organisations)
-                .text("name", "it.name")
-                .code("revision", "codes.revision", "CiiuRevision")
-                .text("mainCode", "nullif(codes.main_code, '')")
-                .text("otherCodes", "nullif(codes.other_codes, '')")));
+        Searchable byCode = Searchable.of(
+                        "activity-code",
+                        "organisation_activity it JOIN organisation o ON o.id = it.id AND o.merged_into IS NULL",
+                        "o.name",
+                        "/actors/{it.id}")
+                .matching("it.main_code || ' ' || it.other_codes")
+                .noting("concat_ws(', ', nullif(it.main_code, ''), nullif(it.other_codes, ''))")
+                .withoutInitiative()
+                .visibleIf(scope -> String.valueOf(organisations.mayRead()));
+        return List.of(TYPE.searchable(byCode)
+                .liveTable(OrganisationLiveTable.rows("activity-codes", WITH_CODES, organisations)
+                        .text("name", "it.name")
+                        .code("revision", "codes.revision", "CiiuRevision")
+                        .text("mainCode", "nullif(codes.main_code, '')")
+                        .text("otherCodes", "nullif(codes.other_codes, '')")));
     }
 }

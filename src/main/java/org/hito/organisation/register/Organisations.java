@@ -300,7 +300,7 @@ public class Organisations implements SubjectLoader<Organisation> {
                 .with("name", now.name()));
     }
 
-    boolean mayRead() {
+    public boolean mayRead() {
         PersonView person = people.current();
         return READERS.stream().anyMatch(person::has)
                 || !access.bodiesOf(person.id()).isEmpty();

@@ -234,14 +234,17 @@ class LiveTablesIT {
     @Test
     void theInitiativeFilterNarrowsEveryTableAndRevealsNothing() {
         String energy = jdbc.queryForObject("SELECT id::text FROM initiative WHERE name LIKE 'Energía%'", String.class);
+        var actors = values(list("director", "/api/actors?initiative=" + energy), "id");
         for (LiveTable table : tables.all()) {
             String name = table.name();
             String path = "/api/tables/" + name + ".json?initiative=" + energy;
             List<JsonNode> expected = name.equals("organisations")
                     ? list("director", "/api/actors?initiative=" + energy)
                     : rows("director", name).stream()
-                            .filter(it -> energy.equals(it.path(name.equals("initiatives") ? "id" : "initiative")
-                                    .asString("")))
+                            .filter(it -> name.equals("activity-codes")
+                                    ? actors.contains(it.path("id").asString())
+                                    : energy.equals(it.path(name.equals("initiatives") ? "id" : "initiative")
+                                            .asString("")))
                             .toList();
             assertThat(values(list("director", path), "id"))
                     .as(name)
