@@ -7,6 +7,7 @@
             "dashboard",
             "document",
             "firms :: *",
+            "identity",
             "identity :: *",
             "initiative",
             "organisation :: *",
