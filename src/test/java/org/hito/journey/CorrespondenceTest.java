@@ -32,6 +32,10 @@ class CorrespondenceTest extends ProjectJourney {
                 read("auditor", letters() + "?after=" + page.path("next").asString());
         assertThat(rest.findValuesAsString("number")).containsExactly("E-2025-0002", "E-2025-0001");
         assertThat(rest.findValuesAsString("annulled")).containsExactly("false", "true");
+        assertThat(read("auditor", "/api/tables/letters.json?initiative=" + initiative)
+                        .findValuesAsString("number"))
+                .hasSize(4)
+                .doesNotContain("E-2025-0001");
         assertThat(read("auditor", letters() + "?q=alcaldia+cc-77").findValuesAsString("number"))
                 .containsExactly("CC-77");
     }

@@ -27,7 +27,7 @@ public final class LiveTable implements Aspect {
     public static final String ID = "id";
 
     /** A table whose columns are the audited fields of a simple record. */
-    record OfAuditedFields(String name) implements Aspect {}
+    record OfAuditedFields(String name, String condition) implements Aspect {}
 
     /** @param values of a column with constants; empty if they are all those that have a text below the prefix */
     public record Codes(String labelPrefix, List<String> values) {}

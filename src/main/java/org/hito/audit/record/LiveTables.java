@@ -54,7 +54,8 @@ public class LiveTables {
     private Stream<Declared> declaredBy(RecordType<?> type) {
         return Stream.concat(
                         type.all(LiveTable.class).stream(),
-                        type.all(LiveTable.OfAuditedFields.class).stream().map(it -> derive(it.name(), type)))
+                        type.all(LiveTable.OfAuditedFields.class).stream()
+                                .map(it -> derive(it.name(), type).where(it.condition())))
                 .map(it -> new Declared(it, type.readRule()));
     }
 

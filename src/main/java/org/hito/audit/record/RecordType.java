@@ -248,7 +248,12 @@ public final class RecordType<T> {
 
     /** The same for a simple record, with its audited columns in camel case. The table's name is permanent. */
     public RecordType<T> liveTable(String tableName) {
-        return with(new LiveTable.OfAuditedFields(tableName));
+        return liveTable(tableName, "true");
+    }
+
+    /** @param condition on the row {@code it}; it leaves out rows that no longer count, such as withdrawn ones */
+    public RecordType<T> liveTable(String tableName, String condition) {
+        return with(new LiveTable.OfAuditedFields(tableName, condition));
     }
 
     // Audit events

@@ -1,6 +1,7 @@
 package org.hito.operation.correspondence;
 
 import java.util.List;
+import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -25,7 +26,15 @@ class LetterRecords implements RecordDeclaration {
                     .matching(TEXT)
                     .noting("it.number || ' · ' || it.party")
                     .dated("it.day"))
-            .liveTable("letters")
+            .liveTable(LiveTable.of("letters", "operation_letter it", "/letters/{it.id}")
+                    .where("NOT it.annulled")
+                    .files("it.files")
+                    .initiative("it.initiative")
+                    .text("number", "it.number")
+                    .text("subject", "it.subject")
+                    .text("party", "it.party")
+                    .code("direction", "it.direction", "LetterDirection", FiledLetter.LetterDirection.values())
+                    .date("date", "it.day"))
             .events(FILED, CORRECTED, ANNULLED)
             .identifiedBy("letter", FiledLetter::id)
             .audited("letterDirection", "direction", FiledLetter::direction)

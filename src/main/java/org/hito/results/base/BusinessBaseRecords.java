@@ -36,11 +36,11 @@ class BusinessBaseRecords implements RecordDeclaration {
             .titledBy("source")
             .searchable(Searchable.of(
                             "business-base",
-                            "results_extract it",
+                            "(SELECT * FROM results_extract WHERE NOT withdrawn) it",
                             "it.source",
                             "/initiatives/{it.initiative}/business-base")
                     .dated("it.as_of"))
-            .liveTable("business-base")
+            .liveTable("business-base", "NOT it.withdrawn")
             .events(LOADED, COMPARED, WITHDRAWN)
             .identifiedBy("registerExtract", RegisterExtract::id)
             .audited("baseNumber", "number", RegisterExtract::number)

@@ -74,6 +74,9 @@ class BusinessBaseTest {
         assertThat(numbers()).containsExactly(4.0, 1.0, 0.25, 3.0, 1.0);
         send(200, post("/api" + extract(1) + "/withdraw"));
         assertThat(read(base).path("newFirms").isNull()).isTrue();
+        assertThat(read("/tables/business-base.json?initiative=" + stage.initiative())
+                        .findValuesAsString("asOf"))
+                .containsExactly("2026-03-01");
     }
 
     @Test
@@ -134,6 +137,7 @@ class BusinessBaseTest {
         submit(422, codes, "'revision':'FOURTH','mainCode':'4010'");
         submit(200, codes, "'revision':'THIRD','mainCode':'4010'");
         submit(200, codes, "'revision':'FOURTH','mainCode':'D3511','otherCodes':'4321;3514'");
+        assertThat(read("/search?q=3514").findValuesAsString("url")).contains("/actors/" + closingFirm);
 
         Answer.of(
                 mvc,
