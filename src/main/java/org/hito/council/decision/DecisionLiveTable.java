@@ -18,6 +18,7 @@ final class DecisionLiveTable {
                     return ReaderScope.over("it.id", "");
                 })
                 .initiative("i.initiative")
+                .filteredBy("it.initiative_id = :initiative")
                 .reference("body", "it.body", "it.body_name")
                 .text("title", "it.title")
                 .code("kind", "it.kind", "ItemKind")
