@@ -36,6 +36,7 @@ class AsItStoodTest {
     private static final Set<String> APART = Set.of(
             "/api/initiatives/{id}/dossier.pdf",
             "/api/initiatives/{id}/proof.zip",
+            "/api/initiatives/{id}/newsletter-contacts.csv",
             "/api/initiatives/{id}/history/verification");
 
     private static final List<String> PATHS = paths();

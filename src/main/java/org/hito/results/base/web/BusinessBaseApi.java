@@ -1,9 +1,11 @@
 package org.hito.results.base.web;
 
+import io.swagger.v3.oas.annotations.Hidden;
 import io.swagger.v3.oas.annotations.Operation;
 import java.time.LocalDate;
 import org.hito.command.NotACommand;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.results.base.BusinessBase;
 import org.hito.results.base.BusinessBases;
@@ -50,5 +52,14 @@ class BusinessBaseApi {
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate asOf,
             @RequestParam(defaultValue = "") String source) {
         return load.execute(access.visible(Ids.ofInitiative(id)), file.getResource(), asOf, source);
+    }
+
+    /** Rejects a request without a file, after the access check. */
+    @Hidden
+    @PostMapping("/api" + BusinessBases.PAGE)
+    @NotACommand(NotACommand.Reason.UPLOAD)
+    void withoutFile(@PathVariable String id) {
+        access.visible(Ids.ofInitiative(id));
+        throw new BadInput("problem.import-no-file");
     }
 }
