@@ -165,7 +165,9 @@ class ProjectRecords implements RecordDeclaration {
                                 .visibleIf(scope -> access.searchCondition(scope, "it.id")))
                         .searchable(Searchable.of(
                                         "contribution",
-                                        "contribution it JOIN organisation o ON o.id = it.organisation AND it.project IS NOT NULL",
+                                        // Avoids the index on project: the cost of scanning in its order depends on the
+                                        // ids.
+                                        "contribution it JOIN organisation o ON o.id = it.organisation AND (it.project IS NULL) IS FALSE",
                                         "it.purpose",
                                         "/contributions/{it.id}")
                                 .matching("it.purpose", Searchable.ORGANISATION)
