@@ -46,6 +46,7 @@ class ReportPaperTest {
                 "colour", "#0b5c62",
                 "owner", "Cámara de Prueba",
                 "logo", LOGO,
+                "frontTitle", "Resumen",
                 "front", List.of(table),
                 "bars", List.of(),
                 "parts", List.of());
