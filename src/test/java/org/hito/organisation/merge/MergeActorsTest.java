@@ -215,6 +215,8 @@ class MergeActorsTest extends HonestActs {
                 .list();
         List<String> moved = new ArrayList<>(movedTables());
         moved.add("organisation_identity");
+        // activity codes stay with the merged organisation, and their query follows the merge
+        moved.add("organisation_activity");
         // what was signed is never written again: whoever reads it follows the merge
         moved.add("operation_signature");
         // and so it is with who met and sold what at encounters
