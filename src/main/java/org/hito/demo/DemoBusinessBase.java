@@ -28,7 +28,7 @@ class DemoBusinessBase implements DemoFeature {
     private static final String INITIATIVE = "Energía Eléctrica";
     private static final String BY = "professional";
     private static final List<String> CODES = List.of("2711", "2712", "2731", "3511", "4711");
-    private static final int FIRST_NIT = 999_000_000;
+    private static final int FIRST_NIT = 901_800_000;
 
     private final DemoInitiatives initiatives;
     private final InitiativeAccess access;

@@ -156,6 +156,11 @@ public final class LargeData {
     /** Of whole cells, and of the parts of those that hold JSON. */
     private static void addDigests(List<Line> lines, Words words) {
         for (Line line : lines) {
+            if (line.table().plainName().equals("results_extract")) {
+                // An extract has one digest for its two lists of tax ids.
+                words.addDigestOf(line.cells()[line.table().column("nits")]
+                        + line.cells()[line.table().column("cancelled")]);
+            }
             for (String cell : line.cells()) {
                 if (cell.length() >= SEALED) {
                     String text = Line.plain(cell);
