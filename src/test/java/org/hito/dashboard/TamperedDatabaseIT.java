@@ -1019,7 +1019,7 @@ class TamperedDatabaseIT {
                         List.of(flip),
                         """
                         SELECT d.id || ' /projects/' || s.project || ' /initiatives/' || d.initiative || '/dossier' FROM project_spending s
-                        JOIN document d ON s.evidence LIKE '%' || d.id || '%' ORDER BY d.id LIMIT 1""")
+                        JOIN document d ON s.evidence LIKE '%' || d.id || '%' WHERE s.contribution IS NULL ORDER BY d.id LIMIT 1""")
                 .split(" ");
         Map<String, List<String>> files = new TreeMap<>();
         records.compare().forEach(it -> files.computeIfAbsent(String.valueOf(it.path()), page -> new ArrayList<>())
