@@ -14,21 +14,18 @@ import org.assertj.core.api.InstanceOfAssertFactories;
 import org.hito.council.minutes.Paper;
 import org.hito.journey.ApiClient;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.test.context.ActiveProfiles;
 import tools.jackson.databind.JsonNode;
 
 /**
  * What the demonstration community shows of a council at work, as its people read it. The first test by name: it plays the
  * demonstration for all processes while the others do what needs none.
  */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
-@ActiveProfiles("demo")
+@DemoTest
 class DemonstrationTest {
 
     @LocalServerPort

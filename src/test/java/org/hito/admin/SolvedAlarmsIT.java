@@ -23,17 +23,15 @@ import org.hito.identity.People;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** What is solved does not pile up on a start page: the last few are there, until their reader puts them away. */
-@HitoTest
-@ActiveProfiles("demo")
+@DemoTest
 class SolvedAlarmsIT {
 
     @Autowired

@@ -10,20 +10,18 @@ import java.util.Objects;
 import java.util.UUID;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.word.EntryWords;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.transaction.PlatformTransactionManager;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A page reads of a long history only what names its records, and tells the same as if it had read all of it. */
-@HitoTest
-@ActiveProfiles("demo")
+@DemoTest
 class LongHistoriesIT {
 
     private static final int PAGES_OF_KIND = 2;

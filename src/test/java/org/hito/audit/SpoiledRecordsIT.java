@@ -26,7 +26,7 @@ import org.hito.audit.record.SummaryCheck;
 import org.hito.dashboard.DifferenceWords;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -35,7 +35,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -44,8 +43,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * Whatever the database's owner changes in one row behind a ballot, a resolution, money, a seat, minutes, a condition or a file is named. One
  * thing at a time, which is put back before the next.
  */
-@HitoTest(properties = "hito.test.alone=records")
-@ActiveProfiles("demo")
+@DemoTest
 class SpoiledRecordsIT {
 
     private static final int CHANGES = 700;

@@ -21,7 +21,7 @@ import org.hito.audit.TrailVerifier.Verdict;
 import org.hito.audit.commit.KeptKey;
 import org.hito.platform.Actor;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +31,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -42,8 +41,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Whatever the database's owner changes in a whole community is found and named. Many changes are made at once in a transaction that is
  * rolled back, so that all of them are looked for by few checks.
  */
-@HitoTest(properties = "hito.test.alone=thousand")
-@ActiveProfiles("demo")
+@DemoTest
 class ThousandChangesIT {
 
     private static final int IN_THE_TRAIL = 960;

@@ -19,17 +19,14 @@ import java.util.Collections;
 import java.util.List;
 import org.hito.platform.backup.OwnedDatabase;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.test.context.ActiveProfiles;
 
 /** Downloads 100,000 rows over HTTP, and prints the time and the heap that is in use meanwhile. */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "hito.test.alone=live-tables")
-@ActiveProfiles("demo")
+@DemoTest
 class LiveTablesBench {
 
     private static final int ROWS = 100_000;

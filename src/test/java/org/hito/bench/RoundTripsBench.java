@@ -9,7 +9,7 @@ import org.hito.document.UploadDocument;
 import org.hito.identity.People;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
@@ -18,13 +18,11 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.test.context.ActiveProfiles;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** SQL round trips of the two commands that people wait for; exact, so an unexplained one more fails. */
-@HitoTest
-@ActiveProfiles("demo")
+@DemoTest
 @Import(RoundTrips.class)
 class RoundTripsBench {
 

@@ -18,13 +18,12 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Import;
 
 /** Has its own context, because it delivers mail and moves the clock. */
 @ExtendWith(Browsers.class)
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
+@HitoTest
 @Import(Mailbox.class)
 class InvitationToVoteIT {
 

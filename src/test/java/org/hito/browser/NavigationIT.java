@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.journey.ApiClient;
 import org.hito.testing.As;
-import org.hito.testing.WholeDemonstration;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +18,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Follows the navigation as each role. Every link must open a page with content. */
-@WholeDemonstration
+@DemoTest
 class NavigationIT {
 
     @LocalServerPort

@@ -19,14 +19,13 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.http.MediaType;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** Somebody makes a passkey, signs in with it, and loses the device, which Chromium plays. */
 @ExtendWith(Browsers.class)
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
+@HitoTest
 class PasskeyInBrowserIT {
 
     private static final String PASSWORD = "cuatro hitos en marcha";

@@ -24,7 +24,7 @@ import org.hito.platform.CurrentActor;
 import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadedFile;
 import org.hito.testing.As;
-import org.hito.testing.WholeDemonstration;
+import org.hito.testing.DemoTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -37,7 +37,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /** Every page, as somebody who may open it sees it, in both languages and schemes, on a desk and on a phone. */
-@WholeDemonstration
+@DemoTest
 @ExtendWith(Browsers.class)
 class SoundPagesIT {
 

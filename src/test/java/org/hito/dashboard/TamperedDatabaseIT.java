@@ -39,7 +39,7 @@ import org.hito.platform.Cursor;
 import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.MethodOrderer.MethodName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -49,15 +49,13 @@ import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.mock.web.MockHttpServletResponse;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.MockMvc;
 
 /**
  * What the database's owner changes behind the back of a whole community is named, and what nobody changed is quiet. On a
  * database of its own, which is spoiled afterwards.
  */
-@HitoTest(properties = "hito.test.alone=tampered")
-@ActiveProfiles("demo")
+@DemoTest
 @TestMethodOrder(MethodName.class)
 class TamperedDatabaseIT {
 

@@ -39,7 +39,7 @@ import org.hito.platform.ProblemException;
 import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.WholeDemonstration;
+import org.hito.testing.DemoTest;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskThings;
@@ -60,7 +60,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Every entry that the demonstration wrote, as people read it: what only the system reads stands in none. */
-@WholeDemonstration
+@DemoTest
 class ToldDemonstrationIT {
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f-]{22}");

@@ -18,12 +18,10 @@ import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** Pages that show only a few initiatives choose them by status. */
 @HitoTest
-@AutoConfigureMockMvc
 class WorstInitiativesTest {
 
     @Autowired

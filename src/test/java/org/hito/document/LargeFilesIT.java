@@ -44,7 +44,7 @@ import org.springframework.core.env.Environment;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Files of the largest allowed size, in parallel, against a server with a heap of 256 MB. */
-@HitoTest(properties = "hito.test.alone=large-files")
+@HitoTest
 class LargeFilesIT {
 
     private static final int PARALLEL = 16;

@@ -17,9 +17,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.bench.Links;
 import org.hito.testing.As;
+import org.hito.testing.DemoTest;
 import org.hito.testing.Statements;
 import org.hito.testing.Statements.Statement;
-import org.hito.testing.WholeDemonstration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,7 +30,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
 /** A page asks the database for each thing once or twice, not for each of its parts again. */
-@WholeDemonstration
+@DemoTest
 class AskedOnceIT {
 
     private static final int AT_MOST = 2;

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.hito.testing.WholeDemonstration;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -30,7 +30,7 @@ import tools.jackson.databind.json.JsonMapper;
  * <p>The demonstration is played up to today, so its values and a few of its events depend on the date. To compare values as
  * well, run this test before and after a change on the same day and compare the two {@code target/audit-payloads.txt}.
  */
-@WholeDemonstration
+@DemoTest
 class AuditPayloadsIT {
 
     /** How many events of the snapshot the demonstration may leave out on another day. */

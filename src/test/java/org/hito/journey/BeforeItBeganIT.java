@@ -21,20 +21,18 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.Moments;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.util.HtmlUtils;
 
 /** A day before something was there says so and leads to its first day; whoever may not see it today learns nothing. */
-@HitoTest
-@ActiveProfiles("demo")
+@DemoTest
 class BeforeItBeganIT {
 
     private static final Pattern FIRST =

@@ -16,7 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.hito.audit.record.RecordTypes;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -25,15 +25,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /** Marked text in confidential records reaches the team, and nobody else through any page, endpoint, export, proof or mail. */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "hito.test.alone=confidential")
-@ActiveProfiles("demo")
+@DemoTest
 @TestInstance(Lifecycle.PER_CLASS)
 class ConfidentialTextIT {
 

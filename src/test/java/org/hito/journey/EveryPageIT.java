@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.audit.record.RecordTypes;
 import org.hito.testing.As;
+import org.hito.testing.DemoTest;
 import org.hito.testing.ValidatesResponses;
-import org.hito.testing.WholeDemonstration;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -38,7 +38,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
  * in the name of each role, who share the initiatives among them. Whoever may not see something is told so;
  * nothing fails.
  */
-@WholeDemonstration
+@DemoTest
 @TestInstance(Lifecycle.PER_CLASS)
 @ValidatesResponses
 class EveryPageIT {

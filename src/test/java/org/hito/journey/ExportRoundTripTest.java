@@ -11,7 +11,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.WholeDemonstration;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +23,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The exports of organisations and people are accepted back, and change nothing. */
-@WholeDemonstration
+@DemoTest
 class ExportRoundTripTest {
 
     @Autowired

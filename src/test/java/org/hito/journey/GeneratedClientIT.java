@@ -7,20 +7,17 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.hito.platform.network.AddressGuard;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.hito.testing.PrivateAddresses;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.test.context.ActiveProfiles;
 import tools.jackson.databind.JsonNode;
 
 /** Generates a TypeScript client from the served OpenAPI document, and runs the examples of {@code integration.md} with it. */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
-@ActiveProfiles("demo")
+@DemoTest
 class GeneratedClientIT {
 
     @LocalServerPort

@@ -20,18 +20,15 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 
 /** Levels, money and read rules of the status. The tests move the clock by months, so they have their own database. */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "hito.test.alone=status")
-@ActiveProfiles("demo")
+@DemoTest
 class InitiativeStatusIT {
 
     private static final Instant START = Instant.parse("2041-02-05T15:00:00Z");

@@ -4,23 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import org.springframework.test.context.ActiveProfiles;
 
 /**
  * What a completion costs since everything that a row said before is kept: the same work by the REST interface with the triggers that keep
  * it and without them, in turns, and without them against itself. What counts is the processor time of application and database: on a busy
  * machine it stays what it is.
  */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "hito.test.alone=kept-past")
-@ActiveProfiles("demo")
+@DemoTest
 class KeptPastBench {
 
     private static final int EACH = 25;

@@ -15,7 +15,7 @@ import org.hito.audit.record.RecordTypes;
 import org.hito.command.Commands;
 import org.hito.platform.web.AsOfPaths;
 import org.hito.testing.As;
-import org.hito.testing.WholeDemonstration;
+import org.hito.testing.DemoTest;
 import org.hito.workflow.task.FormCommand;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,7 +30,7 @@ import org.springframework.web.util.pattern.PathPattern;
 import org.springframework.web.util.pattern.PathPatternParser;
 
 /** No page that shows a past date has a form that changes something, or a link to a command's form. */
-@WholeDemonstration
+@DemoTest
 class NoCommandsInThePastIT {
 
     private static final int RECORDS_OF_A_KIND = 3;

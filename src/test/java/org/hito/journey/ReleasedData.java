@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 import org.hito.assurance.proof.UnpackedProof;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.hito.testing.ValidatesResponses;
 import org.hito.workflow.history.HistoryCheck;
 import org.hito.workflow.history.HistoryMismatch;
@@ -40,12 +40,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.test.context.ActiveProfiles;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -53,8 +51,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Checks that the data of every release must pass: they open whole, and work continues on the models, forms and timers that the
  * release left running. Each test works on records that no other test touches.
  */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
-@ActiveProfiles("demo")
+@DemoTest
 @Import(StandingClock.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @ValidatesResponses

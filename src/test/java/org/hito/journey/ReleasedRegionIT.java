@@ -17,7 +17,6 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Import;
 import org.springframework.test.context.ActiveProfiles;
@@ -26,7 +25,7 @@ import org.springframework.test.context.DynamicPropertySource;
 import tools.jackson.databind.JsonNode;
 
 /** A chamber that copied all models and forms of 18e81ffd into its regional folder upgrades, and works with those copies. */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "hito.models-dir=" + ReleasedRegionIT.REGION)
+@HitoTest(properties = "hito.models-dir=" + ReleasedRegionIT.REGION)
 @ActiveProfiles("demo")
 @Import(StandingClock.class)
 class ReleasedRegionIT {

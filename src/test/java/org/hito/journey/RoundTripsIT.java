@@ -33,7 +33,7 @@ import org.springframework.test.web.servlet.MockMvc;
  * Pages, API reads and commands send no more SQL statements than their {@link Snapshot} allows. The test has its own database
  * and a fixed date, so the counts depend neither on other tests nor on the day. If you raise one, give the reason in the commit.
  */
-@HitoTest(properties = "hito.test.alone=round-trips")
+@HitoTest
 class RoundTripsIT {
 
     private static final Instant NOW = Instant.parse("2029-03-06T15:00:00Z");

@@ -18,7 +18,7 @@ import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.hito.dashboard.status.Level;
 import org.hito.testing.As;
-import org.hito.testing.WholeDemonstration;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +29,7 @@ import org.springframework.context.MessageSource;
 import tools.jackson.databind.JsonNode;
 
 /** Compares every status and money figure of the status API with the other API routes, the pages, the PDF and the workbook. */
-@WholeDemonstration
+@DemoTest
 class SameFiguresTest {
 
     /** In the order of the report's columns. */

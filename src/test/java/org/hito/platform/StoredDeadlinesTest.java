@@ -17,7 +17,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** A new holiday changes the deadlines that are calculated afterwards, and none that people were already given. */
-@HitoTest(properties = "hito.test.alone=holiday")
+@HitoTest
 class StoredDeadlinesTest {
 
     @Autowired

@@ -13,7 +13,6 @@ import org.hito.platform.MovableClock;
 import org.hito.workflow.engine.ShippedModels;
 import org.junit.jupiter.api.AfterEach;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -22,7 +21,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * The base of all tests that activate a release. They share one server and one database, without demonstration data.
  * The standard release is active before each test. Annotations that change the Spring context would start another one.
  */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "hito.test.alone=model-releases")
+@HitoTest
 public abstract class ReleaseTestBase {
 
     @LocalServerPort

@@ -31,7 +31,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** Nightly backups store each evidence file once, and keep it as long as any of them needs it. */
-@HitoTest(properties = "hito.test.alone=nightly-backups")
+@HitoTest
 class NightlyBackupsIT {
 
     @TempDir

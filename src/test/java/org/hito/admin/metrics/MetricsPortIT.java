@@ -13,11 +13,10 @@ import java.util.regex.Pattern;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** What somebody who watches Hito reads, from a port of its own. */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
+@HitoTest
 class MetricsPortIT {
 
     private final HttpClient browser = HttpClient.newHttpClient();

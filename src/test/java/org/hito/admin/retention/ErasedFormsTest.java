@@ -19,7 +19,6 @@ import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
@@ -27,7 +26,6 @@ import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
 /** People are called by shorter forms of their name: those go as well, unless they could mean somebody else. */
 @HitoTest
-@AutoConfigureMockMvc
 class ErasedFormsTest {
 
     private static final String MARK = "[borrado";

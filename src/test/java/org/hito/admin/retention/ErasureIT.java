@@ -39,7 +39,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
@@ -47,7 +46,6 @@ import org.springframework.web.util.UriUtils;
 
 /** Somebody asks to have their data erased: they go from everywhere, and what is proved stays proved. */
 @HitoTest
-@AutoConfigureMockMvc
 class ErasureIT {
 
     @Autowired

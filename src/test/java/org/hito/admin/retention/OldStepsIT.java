@@ -22,20 +22,17 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.hito.workflow.history.HistoryCheck;
 import org.hito.workflow.history.HistoryMismatch;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.jdbc.core.simple.JdbcClient;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Years after everything has ended the engine has forgotten it, and whoever reads of it reads the same. */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "hito.test.alone=old-steps")
-@ActiveProfiles("demo")
+@DemoTest
 class OldStepsIT {
 
     private static final String SECRET_OF_PAGE = "name=\"(_?csrf|_key)\" (value|content)=\"[^\"]*\"";

@@ -13,16 +13,14 @@ import org.hito.audit.Checkpoints;
 import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** Two auditors who know the seed hold the same file in their hands. */
-@HitoTest
-@ActiveProfiles("demo")
+@DemoTest
 class SampleFileIT {
 
     private static final String DRAWN = "/audit/sample.zip?size=3&from=2020-01-01&seed=";

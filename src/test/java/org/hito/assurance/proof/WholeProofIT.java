@@ -20,7 +20,7 @@ import org.hito.identity.People;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
 import org.hito.testing.As;
-import org.hito.testing.WholeDemonstration;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -30,7 +30,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.util.HtmlUtils;
 
 /** All that the demonstration wrote fits when it is checked elsewhere, whole and by initiative. */
-@WholeDemonstration
+@DemoTest
 class WholeProofIT {
 
     private static final Pattern LINK = Pattern.compile("href=\"([^\"#:]+)");

@@ -8,18 +8,16 @@ import org.hito.audit.Checkpoints;
 import org.hito.audit.RecordCheck;
 import org.hito.audit.TrailVerifier;
 import org.hito.audit.TrailVerifier.Verdict;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.test.context.ActiveProfiles;
 
 /** A demonstration that has grown is as whole as the one that was played. */
-@HitoTest(properties = "hito.test.alone=large")
-@ActiveProfiles("demo")
+@DemoTest
 class LargeDataIT {
 
     private static final int TIMES = 3;

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,6 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
@@ -32,8 +31,7 @@ import org.springframework.test.web.servlet.request.RequestPostProcessor;
  * What a page asks of the database does not grow with what lies there: neither the statements nor the blocks that they read. It is
  * measured where lists are full already, and again with three times as much.
  */
-@HitoTest(properties = "hito.test.alone=any-size")
-@ActiveProfiles("demo")
+@DemoTest
 class PagesOfAnySizeIT {
 
     private static final int FULL = 20;

@@ -23,11 +23,9 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 
 /** Elections and alternatives as clients of the interface hold them. */
 @HitoTest
-@AutoConfigureMockMvc
 class ElectionTest {
 
     private static final String CHAIR =

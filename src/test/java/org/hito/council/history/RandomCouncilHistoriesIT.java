@@ -60,7 +60,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * Plays written votes and sessions, with random changes of seats, substitutes, attendance and accounts between all steps, and compares who
  * can act with {@link CouncilModel}. {@code -Dcouncil.histories=1000} plays more histories, and {@code -Dcouncil.first} sets the first seed.
  */
-@HitoTest(properties = "hito.test.alone=council-histories")
+@HitoTest
 class RandomCouncilHistoriesIT {
 
     private static final int SEATS = 5;

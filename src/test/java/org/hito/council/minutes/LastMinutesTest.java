@@ -21,14 +21,12 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A council approves the minutes of its last session as first point of the next one, or sends them back. */
 @HitoTest
-@AutoConfigureMockMvc
 class LastMinutesTest {
 
     private static final String POINT = "Aprobación del acta núm. 1";

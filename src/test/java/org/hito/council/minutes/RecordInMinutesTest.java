@@ -30,12 +30,10 @@ import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** Who was in the room and when, how each vote was given, and who objected: the paper says it as it was. */
 @HitoTest
-@AutoConfigureMockMvc
 class RecordInMinutesTest {
 
     private static final String APPROVE = "{\"data\":{\"vote\":\"APPROVE\"}}";

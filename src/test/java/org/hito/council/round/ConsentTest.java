@@ -21,12 +21,10 @@ import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** A point that the chair takes as approved unless somebody objects. */
 @HitoTest
-@AutoConfigureMockMvc
 @ExtendWith(SendsTwice.class)
 class ConsentTest {
 

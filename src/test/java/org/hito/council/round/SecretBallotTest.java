@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.test.web.servlet.MockMvc;
@@ -40,7 +39,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Secret ballots as members cast them, and what the database knows of them before and after. */
 @HitoTest
-@AutoConfigureMockMvc
 @ExtendWith(SendsTwice.class)
 class SecretBallotTest {
 

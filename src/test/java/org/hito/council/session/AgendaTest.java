@@ -21,7 +21,6 @@ import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.mock.web.MockMultipartFile;
@@ -30,7 +29,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** What an agenda may hold besides votes: its order, what is heard, who presents it, and files to read. */
 @HitoTest
-@AutoConfigureMockMvc
 @ExtendWith(SendsTwice.class)
 class AgendaTest {
 

@@ -18,12 +18,10 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Whole working days lie between convening and session, and what is odd about a call is told before it goes out. */
 @HitoTest
-@AutoConfigureMockMvc
 class NoticePeriodTest {
 
     /** 10:00 of Monday, 3 May 2027, in Bogotá. */

@@ -20,13 +20,11 @@ import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** What is told of a matter that a session, or its day, has passed by. */
 @HitoTest
-@AutoConfigureMockMvc
 class PassedByTest {
 
     private static final String EARLY = "¿Comenzarla antes de la hora?";

@@ -14,7 +14,6 @@ import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
@@ -24,7 +23,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** From what is ready for the council, by one click each of director and secretary, to its agenda. */
 @HitoTest
-@AutoConfigureMockMvc
 class ProposeForAgendaTest {
 
     private static final String AHEAD = "/cockpit/council";

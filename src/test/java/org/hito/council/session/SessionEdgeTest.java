@@ -33,12 +33,10 @@ import org.hito.testing.HitoTest;
 import org.hito.workflow.task.Notices;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What a session refuses, what becomes of what it leaves, and who wins where two set out at once. */
 @HitoTest
-@AutoConfigureMockMvc
 class SessionEdgeTest {
 
     @Autowired

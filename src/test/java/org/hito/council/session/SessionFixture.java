@@ -24,14 +24,12 @@ import org.hito.testing.As;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** A convened session of five members with one milestone, driven through the API. Each call takes a minute. */
 @HitoTest
-@AutoConfigureMockMvc
 abstract class SessionFixture {
 
     private static final String PASSWORD = "correct horse battery";

@@ -27,11 +27,9 @@ import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 
 /** A session from its convening to its end, as clients of the interface hold it. */
 @HitoTest
-@AutoConfigureMockMvc
 @ExtendWith(SendsTwice.class)
 class SessionLifeTest {
 

@@ -16,13 +16,11 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** What a session says that somebody may do is done; what it does not say is refused. */
 @HitoTest
-@AutoConfigureMockMvc
 class SessionMayTest {
 
     private static final String GROUNDS = "{\"data\":{\"grounds\":\"Con razones\"}}";

@@ -25,12 +25,10 @@ import org.hito.workflow.task.Awaited;
 import org.hito.workflow.task.AwaitedAct;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** What counts at a session, and what becomes of its points where it is moved, called off or closed early. */
 @HitoTest
-@AutoConfigureMockMvc
 class SessionOutcomeTest {
 
     @Autowired

@@ -15,7 +15,6 @@ import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
@@ -23,7 +22,6 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Convening and moving a session by its pages, without script. */
 @HitoTest
-@AutoConfigureMockMvc
 class SessionPageTest {
 
     private static final String WARNING = "Las 09:00 de hoy ya pasaron.";

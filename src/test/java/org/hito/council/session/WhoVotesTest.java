@@ -22,12 +22,10 @@ import org.hito.testing.HitoTest;
 import org.hito.workflow.task.Awaited;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** Who votes on a point, who reads it, and what becomes of one that a session leaves. */
 @HitoTest
-@AutoConfigureMockMvc
 class WhoVotesTest {
 
     @Autowired

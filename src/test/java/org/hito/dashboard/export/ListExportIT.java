@@ -10,18 +10,16 @@ import org.dhatim.fastexcel.reader.Row;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mock.web.MockHttpServletResponse;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.MockMvc;
 
-@HitoTest(properties = "hito.test.alone=search-and-export")
-@ActiveProfiles("demo")
+@DemoTest
 class ListExportIT {
 
     private static final String ENERGY = "SELECT id FROM initiative WHERE name LIKE 'Energía%'";

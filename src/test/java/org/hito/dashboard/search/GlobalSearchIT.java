@@ -17,7 +17,7 @@ import org.hito.platform.TaxId;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,13 +29,11 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mock.web.MockHttpServletResponse;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
-@HitoTest(properties = "hito.test.alone=search-and-export")
-@ActiveProfiles("demo")
+@DemoTest
 class GlobalSearchIT {
 
     private static final int ALL = 10_000;

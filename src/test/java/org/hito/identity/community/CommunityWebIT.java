@@ -39,7 +39,7 @@ import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** What an administrator says of the community holds everywhere, and is on record. */
-@HitoTest(properties = "hito.test.alone=new-community")
+@HitoTest
 class CommunityWebIT {
 
     private static final String PAGE = "/community";

@@ -25,7 +25,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.context.DynamicPropertyRegistry;
@@ -33,7 +32,6 @@ import org.springframework.test.context.DynamicPropertySource;
 
 /** People who come in by a real Keycloak, as they do it: by its form, with a browser that is led there and back. */
 @HitoTest(
-        webEnvironment = WebEnvironment.RANDOM_PORT,
         properties = {
             "spring.security.oauth2.client.registration.keycloak.client-id=hito",
             "spring.security.oauth2.client.registration.keycloak.client-secret=hito-secret",

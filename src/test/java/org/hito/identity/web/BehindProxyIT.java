@@ -8,11 +8,10 @@ import org.hito.identity.TestPeople;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 /** With the settings as they come, a proxy on the same machine that talks HTTPS with the browsers. */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
+@HitoTest
 class BehindProxyIT {
 
     private static final String PASSWORD = "cuatro hitos en marcha";

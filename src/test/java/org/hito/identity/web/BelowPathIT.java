@@ -16,20 +16,17 @@ import java.util.stream.Stream;
 import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /** Hito below a path of its server, and with a proxy named that is not the one that asks. */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
-@ActiveProfiles("demo")
+@DemoTest
 class BelowPathIT {
 
     private static final String PASSWORD = "cuatro hitos en marcha";

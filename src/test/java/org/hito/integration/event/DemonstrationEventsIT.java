@@ -7,7 +7,7 @@ import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.WholeDemonstration;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,7 +16,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
 /** The ids and links of the demonstration's events lead to records that their reader may open. */
-@WholeDemonstration
+@DemoTest
 class DemonstrationEventsIT {
 
     @Autowired

@@ -19,7 +19,7 @@ import org.hito.platform.PageOf;
 import org.hito.platform.web.Csv;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.hito.testing.ValidatesResponses;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -30,15 +30,13 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.HttpHeaders;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mock.web.MockHttpServletResponse;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Each live table agrees with the endpoints that show the same records to the same reader. */
-@HitoTest(properties = "hito.test.alone=search-and-export")
-@ActiveProfiles("demo")
+@DemoTest
 @ValidatesResponses
 class LiveTablesIT {
 

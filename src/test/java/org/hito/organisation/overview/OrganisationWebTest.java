@@ -20,14 +20,12 @@ import org.hito.testing.HitoTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.util.HtmlUtils;
 
 @HitoTest
-@AutoConfigureMockMvc
 class OrganisationWebTest {
 
     private static final AtomicInteger NEXT = new AtomicInteger(800_100_000);

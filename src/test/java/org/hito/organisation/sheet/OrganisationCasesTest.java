@@ -13,23 +13,20 @@ import java.util.stream.IntStream;
 import org.hito.organisation.register.RegisterActorForm;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.mock.web.MockMultipartFile;
-import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The sample files in {@code spreadsheets/}, each with its right result. No preview is confirmed. */
-@HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)
-@ActiveProfiles("demo")
+@DemoTest
 class OrganisationCasesTest {
 
     private static final List<String> FIRMS = List.of("Trapiche La Cañada", "Mieles Peñalisa", "Empaques Zumbador");

@@ -18,14 +18,12 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /** A real server with low limits: what exceeds one is rejected, and the error names the limit. */
 @HitoTest(
-        webEnvironment = WebEnvironment.RANDOM_PORT,
         properties = {
             "hito.limits.public-per-minute=1",
             "hito.limits.uploads-per-hour=2",

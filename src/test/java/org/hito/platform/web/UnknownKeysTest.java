@@ -12,14 +12,12 @@ import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
 /** Keys that have no place in a request are refused by name, whoever reads the request, and nothing is done. */
 @HitoTest
-@AutoConfigureMockMvc
 class UnknownKeysTest {
 
     @Autowired
