@@ -64,17 +64,26 @@ export async function build(target) {
   writeFileSync(stamp, state);
 }
 
-/** For `mvn verify` alone, which is why ESLint has a folder of its own: whoever only starts Hito need not fetch it. */
+/** Checks the scripts, the BPMN models and the OpenAPI document. The linters have their own folders, so that starting Hito does not fetch them. */
 export function lint() {
   if (!process.features.require_module) {
     throw refusal("ESLint needs Node.js 20.19, 22.13 or 24 or newer to check the scripts; this is " + process.version + ".");
   }
-  install(join(here, "lint"), "the linter of the scripts");
-  const eslint = [join(here, "lint/node_modules/eslint/bin/eslint.js"), "--config", join(here, "lint/eslint.config.mjs")];
-  for (const cwd of [here, clients]) {
-    if (spawnSync(process.execPath, [...eslint, "--max-warnings", "0", "."], { cwd, stdio: "inherit" }).status !== 0) {
-      throw refusal("ESLint found problems in " + relative(root, cwd) + ".");
-    }
+  const linters = join(here, "lint");
+  install(linters, "the linters");
+  installClients();
+  const eslint = [join(linters, "node_modules/eslint/bin/eslint.js"), "--config", join(linters, "eslint.config.mjs")];
+  for (const folder of [here, clients, join(root, "src/build")]) {
+    check("ESLint, in " + relative(root, folder) + ",", folder, [...eslint, "--max-warnings", "0", "."]);
+  }
+  check("bpmnlint", linters, ["node_modules/bpmnlint/bin/bpmnlint.js", "--max-warnings=0", "../../../../bpmn/*/*.bpmn"]);
+  check("Redocly", clients, ["node_modules/@redocly/cli/bin/cli.js", "lint", "../../docs/openapi.json"]);
+}
+
+function check(linter, cwd, args) {
+  const env = { ...process.env, REDOCLY_TELEMETRY: "off", REDOCLY_SUPPRESS_UPDATE_NOTICE: "true" };
+  if (spawnSync(process.execPath, args, { cwd, env, stdio: "inherit" }).status !== 0) {
+    throw refusal(linter + " found problems.");
   }
 }
 
