@@ -10,6 +10,7 @@ import org.hito.identity.People;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
 import org.hito.testing.DemoTest;
+import org.hito.testing.OwnContext;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
@@ -24,6 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** SQL round trips of the two commands that people wait for; exact, so an unexplained one more fails. */
 @DemoTest
 @Import(RoundTrips.class)
+@OwnContext("counts round trips in the data source")
 class RoundTripsBench {
 
     /** Stock engine with full history and two variables. */

@@ -10,21 +10,19 @@ import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
 import org.hito.identity.People;
 import org.hito.notification.Mail;
+import org.hito.notification.MailTest;
 import org.hito.notification.Mailbox;
 import org.hito.notification.NotificationSettings;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.context.annotation.Import;
 
 /** Has its own context, because it delivers mail and moves the clock. */
 @ExtendWith(Browsers.class)
-@HitoTest
-@Import(Mailbox.class)
+@MailTest
 class InvitationToVoteIT {
 
     @LocalServerPort

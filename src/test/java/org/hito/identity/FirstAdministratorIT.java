@@ -35,8 +35,7 @@ import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Has a database of its own, because it needs one without people. */
-@HitoTest(properties = "hito.community=Comunidad sin personas")
+@HitoTest
 class FirstAdministratorIT {
 
     private static final String PASSWORD = "cuatro hitos en marcha";

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.security.crypto.password.PasswordEncoder;
-import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 
 @HitoTest
 class SignInTest {
@@ -42,7 +41,8 @@ class SignInTest {
     @Autowired
     JdbcClient jdbc;
 
-    @MockitoSpyBean
+    /** A spy, as in every {@link HitoTest}. */
+    @Autowired
     PasswordEncoder passwords;
 
     @Test

@@ -26,6 +26,7 @@ import org.hito.assurance.proof.UnpackedProof;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
+import org.hito.testing.OwnContext;
 import org.hito.testing.ValidatesResponses;
 import org.hito.workflow.history.HistoryCheck;
 import org.hito.workflow.history.HistoryMismatch;
@@ -55,6 +56,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Import(StandingClock.class)
 @TestInstance(Lifecycle.PER_CLASS)
 @ValidatesResponses
+@OwnContext("upgrades released data at startup")
 abstract class ReleasedData {
 
     private static final List<String> READERS = List.of("director", "council1", "auditor", "admin");

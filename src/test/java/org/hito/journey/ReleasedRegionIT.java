@@ -14,6 +14,7 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.OwnContext;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -28,6 +29,7 @@ import tools.jackson.databind.JsonNode;
 @HitoTest(properties = "hito.models-dir=" + ReleasedRegionIT.REGION)
 @ActiveProfiles("demo")
 @Import(StandingClock.class)
+@OwnContext("starts with released data and a regional folder")
 class ReleasedRegionIT {
 
     static final String REGION = "src/test/resources/released/18e81ffd/region";

@@ -9,16 +9,13 @@ import org.hito.assurance.finding.FindingHandedOn;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.initiative.PassDirection;
-import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Whoever had something and whoever has it now are told by mail: of an initiative both, also the one of them who did it. */
-@HitoTest
-@Import(TestDoor.class)
+@MailTest
 class DirectionToldTest {
 
     @Autowired

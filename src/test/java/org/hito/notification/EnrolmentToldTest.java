@@ -16,18 +16,15 @@ import org.hito.initiative.TeamRole;
 import org.hito.platform.TaxId;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 
 /** Whoever proposed a firm hears what was decided and why, in the inbox and by mail, once; the director hears of the proposal. */
-@HitoTest
-@Import(TestDoor.class)
+@MailTest
 class EnrolmentToldTest {
 
     private static final AtomicInteger NEXT = new AtomicInteger(620_100_000);

@@ -23,19 +23,16 @@ import org.hito.organisation.register.ActorRegister;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.context.annotation.Import;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Firms are asked by mail where somebody agreed to it, answer without signing in, and are called where nobody did. */
-@HitoTest
-@Import(TestDoor.class)
+@MailTest
 class FirmsAskedTest {
 
     private static final String HTML = "text/html";

@@ -18,19 +18,16 @@ import org.hito.organisation.register.ActorRegister;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.context.annotation.Import;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** An invitation to an encounter, by mail or by a call, and what becomes of it when somebody agrees to mail or no longer does. */
-@HitoTest
-@Import(TestDoor.class)
+@MailTest
 class InvitedFirmsTest {
 
     private static final String HTML = "text/html";

@@ -15,18 +15,15 @@ import java.util.UUID;
 import org.hito.identity.ForgottenPassword;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
 import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 
 /** Letters that let somebody in: an invitation, and a link for a forgotten password. */
-@HitoTest
-@Import(TestDoor.class)
+@MailTest
 @ExtendWith(SendsTwice.class)
 class InvitedPeopleTest {
 

@@ -14,11 +14,9 @@ import org.hito.notification.NotificationScene.Council;
 import org.hito.notification.smtp.FailureReason;
 import org.hito.notification.smtp.SendFailed;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.context.annotation.Import;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.mock.web.MockHttpServletResponse;
@@ -26,8 +24,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.RequestBuilder;
 
 /** Choices and the queue, as people and programs meet them. */
-@HitoTest
-@Import(TestDoor.class)
+@MailTest
 class NotificationWebTest {
 
     @Autowired

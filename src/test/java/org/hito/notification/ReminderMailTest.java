@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
-import org.hito.testing.HitoTest;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.ReminderSent;
 import org.hito.workflow.task.TaskOpened;
@@ -14,11 +13,9 @@ import org.hito.workflow.task.TaskRow;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-@HitoTest
-@Import(TestDoor.class)
+@MailTest
 class ReminderMailTest {
 
     @Autowired

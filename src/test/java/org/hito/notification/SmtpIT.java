@@ -56,6 +56,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.OwnContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -82,6 +83,7 @@ import org.springframework.test.web.servlet.request.RequestPostProcessor;
             "spring.mail.host=127.0.0.1"
         })
 @ExtendWith(OutputCaptureExtension.class)
+@OwnContext("sends to an SMTP server")
 class SmtpIT {
 
     private static final int PORT = freePort();

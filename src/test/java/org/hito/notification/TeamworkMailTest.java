@@ -5,18 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
-import org.hito.testing.HitoTest;
 import org.hito.workflow.teamwork.ColleaguesAddressed;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Mail about to-dos and mentions goes only to people who are on the team when it is written. */
-@HitoTest
-@Import(TestDoor.class)
+@MailTest
 class TeamworkMailTest {
 
     @Autowired

@@ -32,17 +32,14 @@ import org.hito.notification.NotificationScene.Council;
 import org.hito.notification.smtp.FailureReason;
 import org.hito.notification.smtp.SendFailed;
 import org.hito.platform.MovableClock;
-import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Who is told of what, when, in which words, and how often: once. */
-@HitoTest
-@Import(TestDoor.class)
+@MailTest
 class TellingTest {
 
     /** A Wednesday without a holiday before or after it, 10:00 in Bogotá. */

@@ -21,16 +21,13 @@ import org.hito.identity.TokenScope;
 import org.hito.identity.TokenTerms;
 import org.hito.identity.Tokens;
 import org.hito.testing.As;
-import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.context.annotation.Import;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 
-@HitoTest
-@Import(TestDoor.class)
+@MailTest
 class TokenMailTest {
 
     @Autowired

@@ -4,8 +4,6 @@ import java.net.URL;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -22,14 +20,10 @@ class FreshDatabase implements ApplicationContextInitializer<ConfigurableApplica
     private static final String SETTINGS = "hitoTest";
     private static final String URL = "spring.datasource.url";
 
-    /** Compares all days of a database a quarter of an hour after the start, for a minute: in tests nobody waits for it. */
-    private static final String EARLIER_DAYS = "earlierDays";
-
     private static final AtomicInteger CONTEXTS = new AtomicInteger();
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
-        context.addBeanFactoryPostProcessor(FreshDatabase::withoutEarlierDays);
         TestPostgres.Database database = TestPostgres.fresh();
         String folder = "target/test-data/" + ProcessHandle.current().pid() + "-" + CONTEXTS.incrementAndGet();
         String jobs = context.getEnvironment().getProperty("hito.test.jobs", "false");
@@ -59,12 +53,6 @@ class FreshDatabase implements ApplicationContextInitializer<ConfigurableApplica
                                 jobs,
                                 "hito.data-dir",
                                 folder)));
-    }
-
-    private static void withoutEarlierDays(ConfigurableListableBeanFactory parts) {
-        if (parts instanceof BeanDefinitionRegistry known && known.containsBeanDefinition(EARLIER_DAYS)) {
-            known.removeBeanDefinition(EARLIER_DAYS);
-        }
     }
 
     /** A test may name another one. */

@@ -18,32 +18,31 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.webmvc.test.autoconfigure.AutoConfigureMockMvc;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.annotation.AliasFor;
+import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestExecutionListeners;
+import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 
 /**
- * A test of the running application: the whole context and {@code MockMvc}, on a fresh database with both roles, without
- * demonstration data and with the job executor at rest (run due jobs with {@code managementService.executeJob(id)}).
+ * A test of the running application: a real server and {@code MockMvc}, on PostgreSQL with both roles. There are no demonstration
+ * data, and neither the engine's jobs nor scheduled jobs run by themselves.
  *
  * <pre>{@code
  * @HitoTest
  * class SomethingTest {
- *     @Autowired MovableClock clock;   // clock.moveTo(...), clock.advance(...): the engine follows, released after each test
+ *     @LocalServerPort int port;
+ *     @Autowired As as;                // requests in somebody's name
+ *     @Autowired Community community;  // people and councils
+ *     @Autowired MovableClock clock;   // the engine follows it, and it is released after each test
  * }
- *
- * @HitoTest(webEnvironment = WebEnvironment.RANDOM_PORT)   // a real server; the port by @LocalServerPort
- * @HitoTest(properties = "hito.test.jobs=true")            // with the job executor
- * @HitoTest(properties = "hito.test.alone=name")           // like the others, on a database that it may spoil
- * @ActiveProfiles("demo")                                  // with the demonstration community
- * @WholeDemonstration                                      // reads all of it
- * @Transactional                                           // rolls back; without it, rows stay until the context goes
  * }</pre>
  *
- * Who asks is told by {@link As}; people and bodies for one test alone come from {@link Community}, whole situations from the
- * scenes below. Tests of equal annotations share one context and one database: use ids and names of your own in each test, and
- * count nothing that others may add to. Every difference (a property, an import, a spy) is a start of its own, two to four
- * seconds in each process; what was published is heard by {@code @RecordApplicationEvents}, which is none.
+ * All classes share one Spring context, but each starts with the database, files and caches of a new installation. The methods of
+ * one class share their data. A property, an import or a mock bean needs an {@link OwnContext}. {@code @RecordApplicationEvents}
+ * does not.
+ *
+ * @see DemoTest
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -54,7 +53,6 @@ import org.springframework.test.context.TestExecutionListeners;
 @ActiveProfiles("test")
 @Import({
     As.class,
-    AwaitStartupJobs.class,
     Community.class,
     CouncilCommands.class,
     CouncilScene.class,
@@ -63,15 +61,17 @@ import org.springframework.test.context.TestExecutionListeners;
     HandMadeRecords.class,
     MinutesScene.class,
     NotificationScene.class,
+    PausedJobs.class,
     SendsTwice.Hook.class,
     ResponseValidation.class,
     Statements.class,
     TestPeople.class,
     TestSessions.class
 })
+@MockitoSpyBean(types = PasswordEncoder.class)
 @ContextConfiguration(initializers = {FreshDatabase.class, PlayedOnce.class})
 @TestExecutionListeners(
-        listeners = {ClockRelease.class, ResponseValidation.Listener.class},
+        listeners = {ClassIsolation.class, ClockRelease.class, ResponseValidation.Listener.class},
         mergeMode = TestExecutionListeners.MergeMode.MERGE_WITH_DEFAULTS)
 public @interface HitoTest {
 

@@ -1,9 +1,6 @@
 package org.hito.testing;
 
-import java.io.File;
 import java.io.IOException;
-import java.net.URI;
-import java.net.URL;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,8 +9,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.util.Arrays;
-import org.hito.HitoApplication;
 import org.hito.platform.database.TestServer;
 import org.springframework.util.FileSystemUtils;
 
@@ -25,7 +20,7 @@ import org.springframework.util.FileSystemUtils;
 public final class KeptDemonstration {
 
     private static final Path ALL = Path.of("target", "test-demonstration");
-    private static final String COMMUNITY_ZONE = "America/Bogota";
+    private static final ZoneId COMMUNITY_ZONE = ZoneId.of("America/Bogota");
 
     private final Path folder;
     private final String madeOf;
@@ -35,36 +30,17 @@ public final class KeptDemonstration {
         this.madeOf = madeOf;
     }
 
-    /** @param settings other than those of everybody, or nothing */
-    static KeptDemonstration of(String settings, ZoneId zone) {
+    static KeptDemonstration current() {
         MadeOf all = new MadeOf()
-                .and(place(HitoApplication.class
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()))
-                .and(place(KeptDemonstration.class.getResource("")))
-                .and(libraries())
-                .and(LocalDate.now(zone).toString());
+                .and(MadeOf.mainClasses())
+                .and(MadeOf.path(KeptDemonstration.class.getResource("")))
+                .andLibraries()
+                .and(LocalDate.now(COMMUNITY_ZONE).toString());
         if ("true".equals(System.getenv("CI"))) {
             all.and(System.getProperty(
                     "hito.test.build", ProcessHandle.current().toString()));
         }
-        String name =
-                settings.isEmpty() ? "plain" : new MadeOf().and(settings).word().substring(0, 8);
-        return new KeptDemonstration(ALL.resolve(name), all.word());
-    }
-
-    /** Without the browser driver, which only Failsafe has: both test levels start from the same demonstration. */
-    private static String libraries() {
-        return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> !entry.isEmpty() && !entry.contains("driver-bundle"))
-                .sorted()
-                .toList()
-                .toString();
-    }
-
-    private static Path place(URL of) {
-        return Path.of(URI.create(of.toString()));
+        return new KeptDemonstration(ALL.resolve("data"), all.word());
     }
 
     /**
@@ -72,7 +48,7 @@ public final class KeptDemonstration {
      * played it yet the folder stays away, and the application plays it.
      */
     public static void begin(Path data) throws IOException, SQLException {
-        KeptDemonstration kept = of("", ZoneId.of(COMMUNITY_ZONE));
+        KeptDemonstration kept = current();
         try (FileChannel turn = kept.turn()) {
             if (kept.isThere()) {
                 TestServer server = TestServer.startAsAtWork(data);

@@ -1,15 +1,20 @@
 package org.hito.testing;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
+import org.hito.HitoApplication;
 
 /** What something was made of, as one word: another word for another program, library or day. */
 final class MadeOf {
@@ -43,6 +48,23 @@ final class MadeOf {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Without the browser driver, which only Failsafe has, so that both test levels get the same result. */
+    MadeOf andLibraries() {
+        return and(Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> !entry.isEmpty() && !entry.contains("driver-bundle"))
+                .sorted()
+                .toList()
+                .toString());
+    }
+
+    static Path mainClasses() {
+        return path(HitoApplication.class.getProtectionDomain().getCodeSource().getLocation());
+    }
+
+    static Path path(URL location) {
+        return Path.of(URI.create(location.toString()));
     }
 
     String word() {

@@ -6,10 +6,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.time.ZoneId;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.springframework.boot.context.event.ApplicationFailedEvent;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContextInitializer;
@@ -19,8 +15,6 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Profiles;
-import org.springframework.core.env.PropertySource;
-import org.springframework.test.context.support.TestPropertySourceUtils;
 
 /**
  * Plays the demonstration once for all contexts and processes, for it takes longer than all the rest of a start: the first one
@@ -28,12 +22,6 @@ import org.springframework.test.context.support.TestPropertySourceUtils;
  */
 @Order(Ordered.LOWEST_PRECEDENCE)
 class PlayedOnce implements ApplicationContextInitializer<ConfigurableApplicationContext> {
-
-    /** Settings that change nothing of it: whether there is a real server, and why a test has a context to itself. */
-    private static final List<String> OF_NO_CONSEQUENCE = List.of(
-            "server.port",
-            "hito.test.alone",
-            "org.springframework.boot.test.context.SpringBootTestContextBootstrapper");
 
     @Override
     public void initialize(ConfigurableApplicationContext context) {
@@ -52,8 +40,7 @@ class PlayedOnce implements ApplicationContextInitializer<ConfigurableApplicatio
         ConfigurableEnvironment environment = context.getEnvironment();
         String url = environment.getRequiredProperty("spring.datasource.url");
         Path data = Path.of(environment.getRequiredProperty("hito.data-dir"));
-        KeptDemonstration kept =
-                KeptDemonstration.of(settings(environment), ZoneId.of(environment.getRequiredProperty("hito.zone")));
+        KeptDemonstration kept = KeptDemonstration.current();
         FileChannel turn = kept.turn();
         if (kept.isThere()) {
             try (turn;
@@ -79,16 +66,5 @@ class PlayedOnce implements ApplicationContextInitializer<ConfigurableApplicatio
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static String settings(ConfigurableEnvironment environment) {
-        PropertySource<?> own =
-                environment.getPropertySources().get(TestPropertySourceUtils.INLINED_PROPERTIES_PROPERTY_SOURCE_NAME);
-        Map<Object, Object> settings = new TreeMap<>();
-        if (own != null && own.getSource() instanceof Map<?, ?> named) {
-            settings.putAll(named);
-        }
-        OF_NO_CONSEQUENCE.forEach(settings::remove);
-        return settings.isEmpty() ? "" : settings.toString();
     }
 }

@@ -2,7 +2,6 @@ package org.hito.testing;
 
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.ZoneOffset;
@@ -15,6 +14,8 @@ import org.hito.platform.database.TestServer;
 import org.hito.workflow.engine.EngineTables;
 import org.hito.workflow.engine.MomentsInUtc;
 import org.springframework.boot.SpringApplication;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /**
  * One embedded PostgreSQL per JVM, below {@code target/test-postgres}, with fsync off. {@link #fresh()} answers a new
@@ -23,12 +24,15 @@ import org.springframework.boot.SpringApplication;
  */
 public final class TestPostgres {
 
-    private static final String TEMPLATE = "template_hito";
+    /** Named after the migrations, so that a later JVM on the same server can reuse it. */
+    private static final String TEMPLATE = "template_hito_" + migrationsDigest();
+
     private static final String COPY = "test_";
     private static final AtomicInteger COPIES = new AtomicInteger();
     private static final TestPostgres INSTANCE = new TestPostgres();
 
     private final TestServer server;
+    private final Connection admin;
 
     /** A database, and the two roles that Hito has on it. */
     public record Database(
@@ -48,9 +52,17 @@ public final class TestPostgres {
             server = TestServer.startBelow(Path.of("target", "test-postgres"));
             // after the contexts, which would wait for it otherwise
             SpringApplication.getShutdownHandlers().add(server::stop);
-            dropLeftovers();
-            create(TEMPLATE, "template1");
-            migrate(database(TEMPLATE));
+            admin = server.superuser("postgres");
+            List<String> leftovers = leftovers();
+            boolean reusable = leftovers.remove(TEMPLATE);
+            for (String name : leftovers) {
+                drop(name);
+            }
+            if (!reusable) {
+                create(COPY + "migrating", "template1");
+                migrate(database(COPY + "migrating"));
+                execute("ALTER DATABASE " + COPY + "migrating RENAME TO " + TEMPLATE);
+            }
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }
@@ -75,7 +87,25 @@ public final class TestPostgres {
 
     /** Whoever may put rows in without their rules. */
     public static Connection asSuperuser(String url) throws SQLException {
-        return INSTANCE.server.superuser(url.substring(url.lastIndexOf('/') + 1));
+        return INSTANCE.server.superuser(name(url));
+    }
+
+    /** Copies a database after ending its connections, and returns the name of the copy. */
+    static String saveAsTemplate(String url) throws SQLException {
+        String name = name(url);
+        INSTANCE.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '" + name + "'");
+        INSTANCE.create(name + "_template", name);
+        return name + "_template";
+    }
+
+    /** Replaces a database with a copy of the template, under the same name. */
+    static void recreate(String url, String template) throws SQLException {
+        INSTANCE.drop(name(url));
+        INSTANCE.create(name(url), template);
+    }
+
+    private static String name(String url) {
+        return url.substring(url.lastIndexOf('/') + 1);
     }
 
     private synchronized Database copy(String template) {
@@ -102,9 +132,16 @@ public final class TestPostgres {
     }
 
     private void create(String name, String template) throws SQLException {
-        try (Connection connection = server.superuser("postgres");
-                Statement statement = connection.createStatement()) {
-            statement.execute("CREATE DATABASE " + name + " TEMPLATE " + template + " OWNER " + server.owner());
+        execute("CREATE DATABASE " + name + " TEMPLATE " + template + " OWNER " + server.owner());
+    }
+
+    private void drop(String name) throws SQLException {
+        execute("DROP DATABASE " + name + " WITH (FORCE)");
+    }
+
+    private void execute(String sql) throws SQLException {
+        try (Statement statement = admin.createStatement()) {
+            statement.execute(sql);
         }
     }
 
@@ -118,19 +155,21 @@ public final class TestPostgres {
                 .migrate();
     }
 
-    private void dropLeftovers() throws SQLException {
-        try (Connection connection = server.superuser("postgres");
-                Statement statement = connection.createStatement()) {
-            List<String> names = new ArrayList<>();
-            try (ResultSet found = statement.executeQuery(
-                    "SELECT datname FROM pg_database WHERE datname LIKE 'test\\_%' OR datname = '" + TEMPLATE + "'")) {
-                while (found.next()) {
-                    names.add(found.getString(1));
-                }
-            }
-            for (String name : names) {
-                statement.execute("DROP DATABASE " + name + " WITH (FORCE)");
-            }
-        }
+    private List<String> leftovers() {
+        return new ArrayList<>(JdbcClient.create(new SingleConnectionDataSource(admin, true))
+                .sql("SELECT datname FROM pg_database WHERE datname ~ '^(test_|template_hito)'")
+                .query(String.class)
+                .list());
+    }
+
+    private static String migrationsDigest() {
+        Path classes = MadeOf.mainClasses();
+        return new MadeOf()
+                .and(classes.resolve("db"))
+                .and(classes.resolve(EngineTables.class.getPackageName().replace('.', '/')))
+                .and(classes.resolve(MomentsInUtc.class.getPackageName().replace('.', '/')))
+                .andLibraries()
+                .word()
+                .substring(0, 16);
     }
 }

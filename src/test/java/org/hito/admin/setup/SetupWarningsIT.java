@@ -14,6 +14,7 @@ import org.hito.identity.provider.ProvenAccount;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.OwnContext;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.web.servlet.MockMvc;
@@ -31,6 +32,7 @@ import org.springframework.test.web.servlet.MockMvc;
             "hito.identity.roles.entra.director=groups=directors",
             "hito.identity.roles.apps.director=roles=Hito.Director"
         })
+@OwnContext("starts with mistakes in its settings")
 class SetupWarningsIT {
 
     private static final Map<String, Object> OVERAGE = Map.of("_claim_names", Map.of("groups", "src1"));

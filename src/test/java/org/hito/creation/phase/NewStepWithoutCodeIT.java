@@ -22,7 +22,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** A region adds a step by a model and a form, with no Java: it is worked, read, frozen and on record like any other. */
-@HitoTest(properties = "hito.test.models=changed")
+@HitoTest
 class NewStepWithoutCodeIT {
 
     private static final String FORM =

@@ -21,6 +21,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
 import org.hito.testing.HitoTest;
+import org.hito.testing.OwnContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,7 @@ import org.springframework.test.context.DynamicPropertySource;
             "spring.security.oauth2.client.registration.other.client-secret=other-secret",
             "hito.identity.roles.keycloak.director=groups=hito-direccion"
         })
+@OwnContext("signs in through Keycloak")
 class KeycloakIT {
 
     private static final Map<String, String> LAURA = Map.of("username", "laura", "password", "cuatro hitos");

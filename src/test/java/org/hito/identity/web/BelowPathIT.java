@@ -17,6 +17,7 @@ import org.hito.identity.Role;
 import org.hito.identity.TestPeople;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
+import org.hito.testing.OwnContext;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -27,6 +28,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 
 /** Hito below a path of its server, and with a proxy named that is not the one that asks. */
 @DemoTest
+@OwnContext("runs below a context path")
 class BelowPathIT {
 
     private static final String PASSWORD = "cuatro hitos en marcha";

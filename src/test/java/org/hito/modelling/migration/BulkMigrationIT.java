@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
@@ -18,6 +19,9 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.initiative.Phase;
 import org.hito.modelling.release.ModelRelease;
+import org.hito.testing.PausedJobs;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
@@ -31,6 +35,18 @@ class BulkMigrationIT extends MigrationTestBase {
 
     @Autowired
     BulkQueue queue;
+
+    private Future<?> worker;
+
+    @BeforeEach
+    void startWorker(@Autowired PausedJobs jobs) {
+        worker = jobs.resume("BulkWorker.drain");
+    }
+
+    @AfterEach
+    void stopWorker() {
+        worker.cancel(false);
+    }
 
     @Test
     void theResultMatchesTheRehearsalAfterAKilledConnection() throws SQLException {

@@ -40,6 +40,10 @@ public final class TestServer {
         Map<String, String> quick = new HashMap<>(EmbeddedDatabase.SETTINGS);
         quick.putAll(QUICK);
         quick.put("max_connections", "300");
+        // Every test class opens new connections, and the default of 4,096 costs more than the rest of one.
+        quick.put("scram_iterations", "1");
+        // Its statistics would change the query plans at a random moment.
+        quick.put("autovacuum", "off");
         for (int number = 1; ; number++) {
             Path folder = Files.createDirectories(parent.resolve(String.valueOf(number)));
             try {

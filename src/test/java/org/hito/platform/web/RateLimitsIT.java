@@ -15,6 +15,7 @@ import org.hito.identity.TestPeople;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.OwnContext;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -35,6 +36,7 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
             "server.tomcat.max-part-count=20",
             "server.tomcat.max-parameter-count=30"
         })
+@OwnContext("lowers the limits of the server")
 class RateLimitsIT {
 
     private final HttpClient http =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.jobexecutor.JobExecutor;
 import org.hito.testing.HitoTest;
+import org.hito.testing.OwnContext;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
@@ -13,6 +14,7 @@ import org.springframework.context.event.EventListener;
 
 /** Jobs run when the application is ready, and not while it makes or mends its data before that. */
 @HitoTest(properties = "hito.test.jobs=true")
+@OwnContext("observes the start of the job executor")
 class JobExecutorStartIT {
 
     @Autowired
