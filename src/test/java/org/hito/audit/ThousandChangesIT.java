@@ -22,6 +22,7 @@ import org.hito.audit.commit.KeptKey;
 import org.hito.platform.Actor;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,8 +45,10 @@ import tools.jackson.databind.json.JsonMapper;
 @DemoTest
 class ThousandChangesIT {
 
-    private static final int IN_THE_TRAIL = 960;
-    private static final int OFFLINE = 40;
+    /** The minimum. Changes are made in rounds, and a single round has many of them. */
+    private static final int IN_THE_TRAIL = Depth.of(1, 960);
+
+    private static final int OFFLINE = Depth.of(8, 40);
 
     @Autowired
     RecordCheck records;
@@ -182,8 +185,8 @@ class ThousandChangesIT {
                 .getResponse()
                 .getContentAsByteArray();
         UnpackedProof proof = UnpackedProof.of(zip, folder.resolve("proof"));
-        Path program = proof.compile(folder.resolve("program"));
-        assertThat(proof.verifyBy(program).exit()).isZero();
+
+        assertThat(proof.verify().exit()).isZero();
         List<String> files =
                 proof.files().stream().filter(it -> !it.equals("Verify.java")).toList();
         for (int i = 0; i < OFFLINE; i++) {
@@ -191,12 +194,12 @@ class ThousandChangesIT {
             Path file = proof.folder().resolve(name);
             byte[] before = Files.readAllBytes(file);
             String how = spoil(file, before);
-            UnpackedProof.Verdict verdict = proof.verifyBy(program);
+            UnpackedProof.Verdict verdict = proof.verify();
             assertThat(verdict.exit()).as(how + " " + name).isOne();
             assertThat(verdict.says()).as(how).contains("MAL / WRONG").contains(name);
             Files.write(file, before);
         }
-        assertThat(proof.verifyBy(program).exit()).isZero();
+        assertThat(proof.verify().exit()).isZero();
     }
 
     private String spoil(Path file, byte[] content) throws IOException {

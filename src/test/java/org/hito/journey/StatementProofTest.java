@@ -23,8 +23,6 @@ class StatementProofTest extends ProjectJourney {
     @TempDir
     Path folder;
 
-    private Path verifier;
-
     @Test
     void provesTheFundersOwnLinesAndDetectsChanges(@Autowired JdbcClient database) throws Exception {
         String project = propose(Map.of("screeningCost", of(100_000)));
@@ -39,7 +37,6 @@ class StatementProofTest extends ProjectJourney {
         String evidence = "files/" + receipt + ".pdf";
 
         UnpackedProof proof = download("secretary", path);
-        verifier = proof.compile(folder.resolve("verifier"));
 
         assertVerdict(proof, 0, "Everything fits");
         assertThat(page("secretary", statement)).contains(statement + "/proof.zip");
@@ -79,7 +76,7 @@ class StatementProofTest extends ProjectJourney {
     }
 
     private void assertVerdict(UnpackedProof proof, int exit, String message) throws Exception {
-        UnpackedProof.Verdict verdict = proof.verifyBy(verifier);
+        UnpackedProof.Verdict verdict = proof.verify();
         assertThat(verdict.says()).contains(message);
         assertThat(verdict.exit()).isEqualTo(exit);
     }

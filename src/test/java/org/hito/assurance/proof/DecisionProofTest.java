@@ -86,7 +86,6 @@ class DecisionProofTest {
                 .as("whatever letters a computer expects")
                 .matches("\\p{ASCII}+");
 
-        Path program = proof.compile(folder.resolve("program"));
         for (String file : files) {
             Path path = proof.folder().resolve(file);
             byte[] content = Files.readAllBytes(path);
@@ -94,7 +93,7 @@ class DecisionProofTest {
                 byte[] flipped = content.clone();
                 flipped[file.hashCode() % content.length < 0 ? 0 : file.hashCode() % content.length] ^= 1;
                 Files.write(path, flipped);
-                Verdict changed = proof.verifyBy(program);
+                Verdict changed = proof.verify();
                 assertThat(changed.exit()).as(file).isOne();
                 assertThat(changed.says()).contains("MAL / WRONG").contains(file);
                 Files.write(path, content);
@@ -105,15 +104,15 @@ class DecisionProofTest {
         String forged = records.replace("APPROVE", "REJECTS");
         Files.writeString(proof.folder().resolve("records.jsonl"), forged);
         Files.writeString(proof.folder().resolve("files.txt"), list.replace(Sha256.hex(records), Sha256.hex(forged)));
-        assertThat(proof.verifyBy(program).says()).as("with its right hash").contains("signature is not of this list");
+        assertThat(proof.verify().says()).as("with its right hash").contains("signature is not of this list");
         Files.writeString(proof.folder().resolve("records.jsonl"), records);
         Files.writeString(proof.folder().resolve("files.txt"), list);
 
         Files.writeString(proof.folder().resolve("files/more.txt"), "more");
-        assertThat(proof.verifyBy(program).says()).contains("Not in files.txt: files/more.txt");
+        assertThat(proof.verify().says()).contains("Not in files.txt: files/more.txt");
         Files.delete(proof.folder().resolve("files/more.txt"));
         Files.delete(proof.folder().resolve("records.jsonl"));
-        assertThat(proof.verifyBy(program).says()).contains("not here: records.jsonl");
+        assertThat(proof.verify().says()).contains("not here: records.jsonl");
     }
 
     @Test

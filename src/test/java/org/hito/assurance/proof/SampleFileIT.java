@@ -61,7 +61,7 @@ class SampleFileIT {
                 .contains("Todo coincide");
 
         assertThat(sample.text("files.txt")).contains("  001/records.jsonl", "  003/files.sig", "  index.html");
-        Verdict whole = sample.verify();
+        Verdict whole = sample.verifyFromSource();
         assertThat(whole.says()).contains("Todo coincide").doesNotContain(" 0 asientos");
         assertThat(whole.exit()).isZero();
         Path records = sample.folder().resolve("002/records.jsonl");

@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -16,6 +18,9 @@ import java.util.zip.ZipInputStream;
 
 /** A proof as somebody has it who got the zip and nothing else, checked by a Java of its own. */
 public record UnpackedProof(Path folder) {
+
+    /** Class folders by source text. */
+    private static final Map<String, Path> COMPILED = new HashMap<>();
 
     /** @param says all that the program printed */
     public record Verdict(int exit, String says) {}
@@ -31,20 +36,38 @@ public record UnpackedProof(Path folder) {
         return new UnpackedProof(folder);
     }
 
-    /** As its README says. */
+    /** Runs the proof's own program. It is compiled once for all proofs that contain the same source. */
     public Verdict verify(String... known) throws IOException, InterruptedException {
-        return run(List.of("Verify.java"), known);
+        return run(
+                List.of(
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        compiled().toString(),
+                        "Verify"),
+                known);
     }
 
-    /** The same program, compiled once: for one check after the other. */
-    public Verdict verifyBy(Path compiled) throws IOException, InterruptedException {
-        return run(List.of("-XX:TieredStopAtLevel=1", "-cp", compiled.toString(), "Verify"));
+    /** Runs {@code java Verify.java}, as the README of the proof says. This compiles the program each time. */
+    public Verdict verifyFromSource() throws IOException, InterruptedException {
+        return run(List.of("Verify.java"));
     }
 
-    public Path compile(Path to) throws IOException, InterruptedException {
-        Process compiler = start(List.of("javac", "-d", to.toString(), "Verify.java"));
-        assertThat(compiler.waitFor()).isZero();
-        return to;
+    private Path compiled() throws IOException, InterruptedException {
+        String source = text("Verify.java");
+        synchronized (COMPILED) {
+            if (!COMPILED.containsKey(source)) {
+                Path classes = Files.createTempDirectory(
+                                Files.createDirectories(Path.of("target", "test-data")), "verify")
+                        .toAbsolutePath();
+                Process compiler =
+                        start(List.of("javac", "-J-XX:TieredStopAtLevel=1", "-d", classes.toString(), "Verify.java"));
+                String output = new String(compiler.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                assertThat(compiler.waitFor()).as(output).isZero();
+                COMPILED.put(source, classes);
+            }
+            return COMPILED.get(source);
+        }
     }
 
     private Verdict run(List<String> program, String... known) throws IOException, InterruptedException {

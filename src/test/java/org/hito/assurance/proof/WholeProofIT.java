@@ -6,6 +6,7 @@ import com.jayway.jsonpath.JsonPath;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -141,7 +143,7 @@ class WholeProofIT {
                     .contains(table.equals("project_sheet") ? ">Decisions<" : ">Plan<")
                     .doesNotContain("??");
         }
-        assertThat(proof.verify(printed.replaceFirst(".* ", "")).exit()).isZero();
+
         Verdict unknown = proof.verify("0".repeat(64));
         assertThat(unknown.exit()).isEqualTo(2);
         assertThat(unknown.says()).contains("Everything fits", "CANNOT TELL").doesNotContain("WRONG");
@@ -149,7 +151,7 @@ class WholeProofIT {
         SeenCheckpoint kept =
                 checkpoints.numbered(checkpoints.covering(Map.of("system", 1L)).get(0));
         Path file = Files.writeString(folder.resolve("kept.json"), kept.content());
-        Verdict compared = proof.verify(file.toString());
+        Verdict compared = proof.verify(printed.replaceFirst(".* ", ""), file.toString());
         assertThat(compared.says()).contains("Coincide / Fits: " + file);
         assertThat(compared.exit()).isZero();
     }
@@ -262,8 +264,8 @@ class WholeProofIT {
 
     @Test
     void each_initiative_fits_for_its_team() throws Exception {
-        for (String id :
-                jdbc.queryForList("SELECT id::text FROM initiative WHERE demo ORDER BY name LIMIT 3", String.class)) {
+        for (String id : jdbc.queryForList(
+                "SELECT id::text FROM initiative WHERE demo ORDER BY name LIMIT ?", String.class, Depth.of(1, 3))) {
             fits(proof("director", UUID.fromString(id)));
         }
     }
@@ -281,7 +283,12 @@ class WholeProofIT {
                 """);
         assertThat(decisions).extracting(it -> it.get("kind")).contains("MILESTONE", "PROJECT", "YEAR", "STRATEGIC");
         UUID auditor = people.findByUsername("auditor").orElseThrow().id();
+        Set<Object> kinds = new HashSet<>();
         for (Map<String, Object> decision : decisions) {
+            // the default build takes one phase of each kind
+            if (!kinds.add(decision.get("kind")) && !Depth.isThorough()) {
+                continue;
+            }
             UnpackedProof proof =
                     fits(actor.as(Actor.person(auditor), () -> proofs.ofDecision((UUID) decision.get("id"))));
             String files = proof.text("files.txt");
