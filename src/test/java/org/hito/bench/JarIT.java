@@ -1,6 +1,7 @@
 package org.hito.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.URI;
@@ -8,14 +9,23 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What people start is the jar, which finds its classes otherwise than all other tests do. */
+/** Starts the packaged jar, directly and through the start script of the service. */
 class JarIT {
 
     private static final Pattern STYLE = Pattern.compile("<link [^>]*href=\"([^\"]+\\.css[^\"]*)\"");
@@ -27,7 +37,9 @@ class JarIT {
 
     @Test
     void it_comes_up_empty_and_says_where_to_begin() throws IOException, InterruptedException {
-        try (Server server = Server.jar(folder.resolve("data"), List.of("--spring.profiles.active=own"))) {
+        Path data = folder.resolve("data");
+        List<String> settings = List.of("--spring.profiles.active=own");
+        try (Server server = Depth.isThorough() ? Server.jar(data, settings) : Server.quickJar(data, settings)) {
             HttpResponse<String> page = get(server, "/first-administrator", "es");
             assertThat(page.statusCode()).isEqualTo(200);
             assertThat(page.body()).contains("first-administrator.token").doesNotContain("??");
@@ -36,11 +48,50 @@ class JarIT {
             assertThat(get(server, style.group(1), "es").body()).contains("--");
             assertThat(get(server, "/first-administrator", "en").body()).contains("First administrator");
             assertThat(get(server, "/actuator/health", "en").body()).contains("UP");
+            await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> assertThat(folder.resolve("data.log"))
+                    .content()
+                    .containsSubsequence("Make the first administrator at /first-administrator", "Hito is ready"));
         }
+        assertThat(data.resolve("postgres/data/PG_VERSION")).exists();
     }
 
-    /** The first run unpacks it and keeps its classes, with which the second one starts. */
     @Test
+    void the_start_script_unpacks_it_and_reuses_its_class_archive() throws IOException, InterruptedException {
+        Path ready = folder.resolve("ready");
+        Path output = folder.resolve("output.txt");
+        ProcessBuilder script = new ProcessBuilder("sh", Server.START.toString(), "--version")
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile());
+        script.environment()
+                .putAll(Map.of(
+                        "JAVA_HOME",
+                        System.getProperty("java.home"),
+                        "HITO_JAR",
+                        Server.JAR.toString(),
+                        "HITO_READY",
+                        ready.toString(),
+                        // with -Xshare:on, the JVM fails if it cannot use the archive
+                        "HITO_JAVA",
+                        "-Xshare:on -XX:TieredStopAtLevel=1"));
+        Set<FileTime> archived = new HashSet<>();
+        for (int run = 0; run < 2; run++) {
+            Process process = script.start();
+            try {
+                assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();
+            } finally {
+                process.destroyForcibly();
+            }
+            assertThat(output).content().startsWith("Hito ").doesNotContain("takes longer", "[cds]");
+            assertThat(process.exitValue()).isZero();
+            assertThat(ready.resolve("classes.jsa")).isNotEmptyFile();
+            archived.add(Files.getLastModifiedTime(ready.resolve("classes.jsa")));
+        }
+        assertThat(archived).as("the archive is written once").hasSize(1);
+    }
+
+    /** The first run unpacks the jar and archives its classes. The second one starts from that archive. */
+    @Test
+    @EnabledIf("org.hito.testing.Depth#isThorough")
     void it_comes_up_as_a_service_and_once_more() throws IOException, InterruptedException {
         Path data = folder.resolve("served");
         for (int run = 0; run < 2; run++) {

@@ -19,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.platform.database.ServedDatabase;
+import org.hito.testing.ChildJvm;
 
 /** A server in a process of its own, on a free port of the loopback address; ends as an operator ends it. */
 final class Server implements AutoCloseable {
@@ -27,7 +28,7 @@ final class Server implements AutoCloseable {
     /** What the start makes ready lies here instead of beside the data. */
     static final Path READY = JAR.resolveSibling("ready");
 
-    private static final Path START = Path.of("src", "packaging", "start.sh");
+    static final Path START = Path.of("src", "packaging", "start.sh");
     private static final Path SERVICE = START.resolveSibling("hito.service");
     private static final Pattern OPTIONS = Pattern.compile("Environment=\"?HITO_JAVA=([^\"]+)\"?");
     /** What Hito answers while it plays the demonstration. */
@@ -91,6 +92,14 @@ final class Server implements AutoCloseable {
 
     static Server jar(Path data, List<String> settings) throws IOException, InterruptedException {
         return jar(JAR, data, settings);
+    }
+
+    /** With JVM options that make the start cheap, for tests that measure nothing. */
+    static Server quickJar(Path data, List<String> settings) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(ChildJvm.QUICK);
+        command.add(0, java());
+        command.addAll(List.of("-jar", JAR.toString()));
+        return hito(command, data, settings);
     }
 
     static Server jar(Path jar, Path data, List<String> settings) throws IOException, InterruptedException {

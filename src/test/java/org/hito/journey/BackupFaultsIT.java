@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.hito.journey.Installation.Result;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.util.FileSystemUtils;
 
@@ -22,6 +23,7 @@ class BackupFaultsIT {
     Path folder;
 
     @Test
+    @EnabledIf("org.hito.testing.Depth#isThorough")
     void dataOfTheFirstReleaseAreRestoredWithoutAFalseAlarm() throws Exception {
         Path file = folder.resolve("first.zip");
         Installation.released("a10608f").backup().to(file);

@@ -28,13 +28,17 @@ import org.hito.initiative.Registration;
 import org.hito.journey.Installation.Result;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Backup, restore, backup, restore, while people write: once in the nightly format and once self-contained. */
+/**
+ * Backup, restore, backup, restore: first in the nightly format while people write, then self-contained. The thorough build also starts the
+ * application on each restored database, so that the second backup runs under load too.
+ */
 class BackupRoundsIT {
 
     /** A restore adds its own entry and checkpoint, which moves these. */
@@ -70,18 +74,26 @@ class BackupRoundsIT {
 
         // uploads use no sequence, so the second backup finds them all as the restore left them
         Path backups = folder.resolve("backups");
-        try (var application = start(second)) {
-            kept = underLoad(second, () -> upload(application, initiative, "second round"), () -> {
-                Result backup = second.run("backup", backups);
-                assertThat(backup.exitCode()).as(backup.output()).isZero();
-            });
+        Runnable selfContained = () -> {
+            Result backup = second.run("backup", backups);
+            assertThat(backup.exitCode()).as(backup.output()).isZero();
+        };
+        if (Depth.isThorough()) {
+            try (var application = start(second)) {
+                kept = underLoad(second, () -> upload(application, initiative, "second round"), selfContained);
+            }
+        } else {
+            kept = rows(second);
+            selfContained.run();
         }
         Installation third = restore(Installation.onlyFile(backups), "third", kept);
 
         assertThat(third.sequences()).isEqualTo(sequences);
-        try (var application = start(third)) {
-            assertThat(register(application).reference())
-                    .endsWith("-%03d".formatted(sequences.get("initiative_reference")));
+        if (Depth.isThorough()) {
+            try (var application = start(third)) {
+                assertThat(register(application).reference())
+                        .endsWith("-%03d".formatted(sequences.get("initiative_reference")));
+            }
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.hito.testing.Depth;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -21,7 +22,7 @@ import tools.jackson.databind.JsonNode;
  */
 class KilledAmongActors {
 
-    private static final int LINES = 2_000;
+    private static final int LINES = Depth.of(300, 2_000);
 
     private record Given(String firm, String delivery) {}
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.hito.testing.Depth;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -21,8 +22,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 class KilledAmongGates {
 
-    private static final int PROJECTS = 3;
-    private static final int ANSWERS_BEFORE_THE_KILL = 30;
+    private static final int PROJECTS = Depth.of(2, 3);
+    private static final int ANSWERS_BEFORE_THE_KILL = Depth.of(12, 30);
     private static final int AMOUNT = 7;
 
     private final Player player;

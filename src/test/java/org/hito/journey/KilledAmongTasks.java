@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.hito.testing.Depth;
 import tools.jackson.databind.JsonNode;
 
 /** Initiatives and their projects go from task to task: every one that was answered is done, and one step is open after it. */
 class KilledAmongTasks {
 
-    private static final int INITIATIVES = 4;
+    private static final int INITIATIVES = Depth.of(2, 4);
 
     private final ApiClient client;
     private final List<String> initiatives = new ArrayList<>();

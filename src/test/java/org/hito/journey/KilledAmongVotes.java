@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.hito.testing.Depth;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -20,7 +21,7 @@ class KilledAmongVotes {
     private static final List<String> COUNCIL =
             List.of("chair", "council1", "council2", "council3", "council4", "council5", "council6");
     private static final String SECRETARY = "secretary";
-    private static final int POINTS = 6;
+    private static final int POINTS = Depth.of(3, 6);
     private static final int BALLOTS_BEFORE_THE_KILL = 6;
 
     /** Votes that were answered, by round and member. */

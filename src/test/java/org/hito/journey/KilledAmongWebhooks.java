@@ -11,7 +11,7 @@ import org.hito.testing.WebhookReceiver;
 import org.hito.testing.WebhookReceiver.Request;
 import tools.jackson.databind.JsonNode;
 
-/** A receiver is down while Hito is killed, and Hito is killed again after it has returned. It ends up with every event. */
+/** A receiver is down until Hito is killed. After the restart it gets every event, also if Hito is killed again. */
 class KilledAmongWebhooks {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);

@@ -2,12 +2,14 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.hito.testing.Depth;
 import org.hito.testing.WebhookReceiver;
 import org.junit.jupiter.api.Test;
 
 /**
  * The application is killed among everything that people do with it, and started again: what was answered is in force, and
  * nothing is there twice. One kill for all of them, for a start takes longer than all the rest.
+ * The thorough build kills it a second time, in the middle of an import and while a session is being closed.
  */
 class KilledApplicationIT {
 
@@ -42,15 +44,17 @@ class KilledApplicationIT {
             actors.mustHold();
             votes.mustHoldToTheEnd();
 
-            UntilKilled second = new UntilKilled();
-            actors.bring("MatadaB");
-            actors.deliver(second);
-            actors.confirm(second, 3);
-            votes.close(second);
-            second.kill(application);
+            if (Depth.isThorough()) {
+                UntilKilled second = new UntilKilled();
+                actors.bring("MatadaB");
+                actors.deliver(second);
+                actors.confirm(second, 3);
+                votes.close(second);
+                second.kill(application);
 
-            application.start();
-            actors.mustHold();
+                application.start();
+                actors.mustHold();
+            }
             votes.mustHaveClosed();
             webhooks.mustHaveEveryEvent();
             assertThat(client.anonymous("GET", "/actuator/health").status()).isEqualTo(200);

@@ -15,10 +15,13 @@ import java.util.concurrent.TimeUnit;
 /** A JVM of its own with the class path of this one, to be killed: {@code kill()} is SIGKILL, {@code stop()} is SIGTERM. */
 public final class ChildJvm implements AutoCloseable {
 
-    /** The first compiler alone, and no second look at classes that our own compiler has just made: for lives of a minute. */
-    private static final List<String> QUICK = List.of(
+    /** For processes that live about a minute: the fast compiler only, no bytecode verification and no early full GC. */
+    public static final List<String> QUICK = List.of(
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
+            "-Xms512m",
+            "-Xmn192m",
+            "-XX:MetaspaceSize=400m",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:-BytecodeVerificationRemote");
 

@@ -96,7 +96,9 @@ final class RealKeycloak implements AutoCloseable {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of(
+                "-Xms512m",
                 "-Xmx512m",
+                "-XX:MetaspaceSize=300m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UnlockDiagnosticVMOptions",

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.util.FileSystemUtils;
 
 /** Data that a PostgreSQL 16 has written, with its programs beside them, as an earlier Hito leaves them. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
@@ -68,7 +67,9 @@ class OlderServerIT {
     }
 
     @Test
-    void isReadByItsOwnProgramsAndKept() throws Exception {
+    void needsItsOwnProgramsToBeUpgradedAndIsKept() throws Exception {
+        isLeftUnchangedWithoutItsPrograms();
+
         try (EmbeddedDatabase database = EmbeddedDatabase.open(folder);
                 Connection application = database.connect("hito_app", "hito");
                 ResultSet row = application
@@ -86,12 +87,13 @@ class OlderServerIT {
         assertThat(folder.resolve("next")).doesNotExist();
     }
 
-    @Test
-    void withoutItsProgramsItStaysAsItIs() throws Exception {
-        FileSystemUtils.deleteRecursively(folder.resolve("postgres/binaries/older"));
+    private void isLeftUnchangedWithoutItsPrograms() throws IOException {
+        Path programs = folder.resolve("postgres/binaries/older");
+        Path aside = Files.move(programs, folder.resolve("aside"));
         assertThatThrownBy(() -> EmbeddedDatabase.open(folder))
                 .isInstanceOf(StartupRefused.class)
                 .hasMessageContaining("whose programs are missing");
         assertThat(folder.resolve("postgres/data/PG_VERSION")).hasContent("16");
+        Files.move(aside, programs);
     }
 }

@@ -18,24 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A first start, and what keeps the application from starting, as whoever starts it by hand reads it. One that ends in order is
- * that of {@code KilledApplicationIT}.
+ * What keeps the application from starting, as an operator reads it. {@code JarIT} covers a first start, and
+ * {@code KilledApplicationIT} an orderly shutdown.
  */
 class ApplicationStartIT {
 
     @TempDir
     Path folder;
-
-    @Test
-    void beginsWithNothing() throws Exception {
-        Path data = folder.resolve("data");
-        try (ChildJvm first = start("--hito.data-dir=" + data)) {
-            first.awaitLine("Make the first administrator at /first-administrator");
-            first.awaitLine("Hito is ready");
-            first.stop();
-        }
-        assertThat(data.resolve("postgres/data/PG_VERSION")).exists();
-    }
 
     @Test
     void saysThatItsFolderIsAnothersAsLongAsThatOneRuns() throws Exception {
