@@ -11,6 +11,7 @@ import java.util.UUID;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.word.EntryWords;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
 @DemoTest
 class LongHistoriesIT {
 
-    private static final int PAGES_OF_KIND = 2;
+    private static final int PAGES_OF_KIND = Depth.of(1, 2);
 
     @Autowired
     Comparison.Source records;

@@ -27,6 +27,7 @@ import org.hito.dashboard.DifferenceWords;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -45,8 +46,6 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 @DemoTest
 class SpoiledRecordsIT {
-
-    private static final int CHANGES = 700;
 
     private static final int SHARED = 5;
 
@@ -581,7 +580,8 @@ class SpoiledRecordsIT {
         SpoiledRecords spoiled = new SpoiledRecords(owner, random);
         List<Compared> all = COMPARED.lines().map(Compared::of).toList();
         List<String> unnamed = new ArrayList<>();
-        for (int i = 0; i < CHANGES; i++) {
+        int changes = Depth.of(all.size(), 700);
+        for (int i = 0; i < changes; i++) {
             Compared one = all.get(i % all.size());
             owner.execute("SAVEPOINT before");
             String change = spoiled.change(one);

@@ -40,9 +40,11 @@ import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.MethodOrderer.MethodName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.env.Environment;
@@ -53,7 +55,8 @@ import org.springframework.test.web.servlet.MockMvc;
 
 /**
  * What the database's owner changes behind the back of a whole community is named, and what nobody changed is quiet. On a
- * database of its own, which is spoiled afterwards.
+ * database of its own, which is spoiled afterwards. Scenarios that repeat a kind of change on another record, with more checks of the whole
+ * database, run in the thorough build only.
  */
 @DemoTest
 @TestMethodOrder(MethodName.class)
@@ -98,7 +101,7 @@ class TamperedDatabaseIT {
     void a_an_untouched_community_is_quiet() throws Exception {
         checkpoints.make();
         assertThat(records.compare()).isEmpty();
-        earlier.look(Duration.ofSeconds(3));
+        earlier.look(Duration.ofSeconds(Depth.of(0, 3)));
         assertThat(earlier.last()).isEmpty();
         assertThat(verifier.verifyAll()).isNotEmpty().allMatch(Verdict::whole);
         assertThat(checkpoints.alarms()).isEmpty();
@@ -111,7 +114,7 @@ class TamperedDatabaseIT {
     @Test
     void a_an_untouched_initiative_passes_its_own_check() throws Exception {
         String ids = asOwner(List.of(), "SELECT string_agg(id::text, ' ') FROM initiative");
-        for (String id : ids.split(" ")) {
+        for (String id : Depth.sample(List.of(ids.split(" ")), 3)) {
             assertThat(page("auditor", "/initiatives/" + id + "/history/verification"))
                     .contains("El historial está íntegro")
                     .doesNotContain("differences-title", "no puede probar");
@@ -642,6 +645,7 @@ class TamperedDatabaseIT {
 
     /** However long ago: what somebody writes today is looked at before the rest. */
     @Test
+    @EnabledIf("org.hito.testing.Depth#isThorough")
     void a_what_was_changed_of_a_day_long_ago_is_named_by_the_check_of_everything() throws Exception {
         String[] changed = asOwner(
                         List.of(
@@ -725,6 +729,7 @@ class TamperedDatabaseIT {
 
     /** Of two that say the same, one; together with its fingerprint, without it, and taken away. */
     @Test
+    @EnabledIf("org.hito.testing.Depth#isThorough")
     void a_a_plan_that_the_council_voted_on_and_that_is_another_now_is_named_everywhere(@TempDir Path folder)
             throws Exception {
         String[] paper = asOwner(
@@ -817,8 +822,9 @@ class TamperedDatabaseIT {
                         "SELECT max(seq) FROM audit_entry WHERE stream = 'system' AND event = 'access.refused'");
         assertThat(page("auditor", refusals)).contains(entry);
         String row = "audit_word WHERE stream = 'system' AND seq = " + entry.replaceFirst(".*/", "");
-        for (String hides :
-                List.of("DELETE FROM " + row, "UPDATE " + row.replace("WHERE", "SET about = '{}', words = '' WHERE"))) {
+        List<String> ways =
+                List.of("DELETE FROM " + row, "UPDATE " + row.replace("WHERE", "SET about = '{}', words = '' WHERE"));
+        for (String hides : Depth.sample(ways, 1)) {
             asOwner(List.of(hides), "SELECT 1");
             assertThat(page("auditor", refusals)).doesNotContain(entry);
             assertThat(page("auditor", "/audit/verification"))
@@ -837,6 +843,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
+    @EnabledIf("org.hito.testing.Depth#isThorough")
     void a_an_initiative_that_is_said_to_be_closed_is_told_today_and_on_earlier_days() {
         asOwner(
                 List.of(
@@ -944,6 +951,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
+    @EnabledIf("org.hito.testing.Depth#isThorough")
     void a_what_was_changed_is_told_on_all_pages_that_show_it() throws Exception {
         String[] seat = asOwner(
                         List.of(
@@ -1011,6 +1019,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
+    @EnabledIf("org.hito.testing.Depth#isThorough")
     void a_the_alarm_about_a_file_leads_to_what_rests_on_it() throws Exception {
         String flip = "UPDATE document SET content = set_byte(content, 3, 255 - get_byte(content, 3))";
         String[] invoice = asOwner(
@@ -1079,7 +1088,7 @@ class TamperedDatabaseIT {
                 "UPDATE document SET content = set_byte(content, 3, 255 - get_byte(content, 3)) WHERE id::text IN ('"
                         + String.join("', '", new TreeSet<>(pages.values())) + "')";
         // each by itself, as it is opened: no comparison of everything has come by
-        for (String page : pages.keySet()) {
+        for (String page : Depth.sample(List.copyOf(pages.keySet()), 3)) {
             asOwner(List.of(flip), "SELECT 1");
             assertThat(page("auditor", page)).as(page).contains("En el historial figura «");
             assertThat(records.last()).as("start pages tell of it too").isNotEmpty();
@@ -1104,7 +1113,7 @@ class TamperedDatabaseIT {
         assertThat(records.compare()).hasSameSizeAs(new TreeSet<>(pages.values()));
         asOwner(List.of(flip), "SELECT 1");
         assertThat(records.compare()).isEmpty();
-        for (String page : pages.keySet()) {
+        for (String page : Depth.sample(List.copyOf(pages.keySet()), 3)) {
             assertThat(page("auditor", page)).as(page).doesNotContain("En el historial figura «");
         }
     }
@@ -1139,6 +1148,7 @@ class TamperedDatabaseIT {
     }
 
     @Test
+    @EnabledIf("org.hito.testing.Depth#isThorough")
     void a_lists_go_on_without_the_state_that_there_is_none_of() throws Exception {
         String[] spoiled = asOwner(
                         List.of(

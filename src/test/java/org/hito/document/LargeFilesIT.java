@@ -36,6 +36,7 @@ import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.identity.Tokens;
 import org.hito.platform.Sha256;
 import org.hito.testing.ChildJvm;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +48,12 @@ import tools.jackson.databind.json.JsonMapper;
 @HitoTest
 class LargeFilesIT {
 
-    private static final int PARALLEL = 16;
+    private static final int PARALLEL = Depth.of(6, 16);
+    private static final int EXTRACT_ROWS = Depth.of(25_000, 500_000);
+
+    /** Between the limit of ordinary uploads and that of extracts. */
+    private static final int EXTRACT_BYTES = 26_500_000;
+
     private static final int SIZE = 20 << 20;
     private static final String BOUNDARY = "----large";
     private static final List<String> SMALL_HEAP =
@@ -72,7 +78,7 @@ class LargeFilesIT {
     private String bearer = "";
 
     @Test
-    void sixteenUploadsAndDownloadsAtOnceFitIntoTheHeap() throws Exception {
+    void manyUploadsAndDownloadsAtOnceFitIntoTheHeap() throws Exception {
         Stage stage = scene.registered();
         bearer = "Bearer " + tokens.make(stage.director()).token();
         Path csv = filled("list.csv", "Nombre;Tipo\n", "\n");
@@ -97,7 +103,8 @@ class LargeFilesIT {
                             .toList());
 
             // a spreadsheet is parsed in memory, so large ones take turns; this one has too many lines
-            assertThat(inParallel(6, i -> upload("/api/actor-imports", csv).statusCode()))
+            assertThat(inParallel(Depth.of(3, 6), i -> upload("/api/actor-imports", csv)
+                            .statusCode()))
                     .containsOnly(413);
             extractsHaveTheirOwnLimit(stage);
             assertThat(server.isAlive()).isTrue();
@@ -107,17 +114,18 @@ class LargeFilesIT {
     private void extractsHaveTheirOwnLimit(Stage stage) throws IOException, InterruptedException {
         String route = "/api/initiatives/" + stage.initiative() + "/business-base";
         String row = ",Empresa de la regional S.A.S.,ACTIVA,"
-                + scene.initiative(stage).economicActivity();
+                + scene.initiative(stage).economicActivity() + ",";
+        String remark = "x".repeat(Math.max(0, EXTRACT_BYTES / EXTRACT_ROWS - "900000000\n".length() - row.length()));
         Path extract = Files.writeString(
-                folder.resolve("extract.csv"), "nit,razon_social,estado_matricula,cod_ciiu_act_econ_pri\n");
+                folder.resolve("extract.csv"), "nit,razon_social,estado_matricula,cod_ciiu_act_econ_pri,nota\n");
         Files.write(
                 extract,
-                IntStream.range(900_000_000, 900_500_000)
-                        .mapToObj(it -> it + row)
+                IntStream.range(900_000_000, 900_000_000 + EXTRACT_ROWS)
+                        .mapToObj(it -> it + row + remark)
                         .toList(),
                 StandardOpenOption.APPEND);
 
-        assertThat(upload(route, extract).body()).contains("\"firms\":500000");
+        assertThat(upload(route, extract).body()).contains("\"firms\":" + EXTRACT_ROWS);
         assertThat(upload("/api/actor-imports", extract).body()).containsAnyOf("20 MB", "25 MB");
         Files.write(extract, new byte[10 << 20], StandardOpenOption.APPEND);
         assertThat(upload(route, extract).body()).contains("30 MB");

@@ -21,6 +21,7 @@ import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -32,7 +33,11 @@ import tools.jackson.databind.JsonNode;
 class InitiativeStatusIT {
 
     private static final Instant START = Instant.parse("2041-02-05T15:00:00Z");
-    private static final int LIVES = Integer.getInteger("status.lives", 4);
+    private static final int LIVES = Integer.getInteger("status.lives", Depth.of(1, 4));
+
+    /** From this number of lives on, every dimension reaches every level. */
+    private static final int LIVES_FOR_ALL_LEVELS = 4;
+
     private static final int STEPS = 14;
 
     @LocalServerPort
@@ -73,16 +78,20 @@ class InitiativeStatusIT {
                         seen.computeIfAbsent(name, it -> new TreeSet<>()).add(level));
             }
         }
-        assertThat(seen)
-                .hasSize(6)
-                .allSatisfy((name, levels) -> assertThat(levels).as(name).contains(NONE, ON, OFF));
-        assertThat(seen.get("overall")).contains(RISK);
+        assertThat(seen).hasSize(6);
+        assertThat(seen.values().stream().flatMap(Set::stream)).contains(NONE, ON, OFF);
+        if (LIVES >= LIVES_FOR_ALL_LEVELS) {
+            assertThat(seen)
+                    .allSatisfy((name, levels) -> assertThat(levels).as(name).contains(NONE, ON, OFF));
+            assertThat(seen.get("overall")).contains(RISK);
+        }
     }
 
     @Test
     void theDemonstrationHasTheSameMixOfLevelsAndWorkingLinksForEveryReader() {
         ApiClient client = new ApiClient(port, as);
         Set<String> overall = new TreeSet<>();
+        Map<String, Map<String, String>> expected = new TreeMap<>();
         for (String reader : List.of("director", "auditor", "chair", "advisor1")) {
             JsonNode rows =
                     client.get(reader, "/api/portfolio").must(200).body().path("items");
@@ -98,8 +107,9 @@ class InitiativeStatusIT {
                 assertThat(row.path("health")).isEqualTo(status);
                 assertThat(levels(status))
                         .as("%s: %s", reader, status)
-                        .isEqualTo(new StatusOracle(client, calendar, id).levels());
-                for (String url : status.findValuesAsString("url")) {
+                        .isEqualTo(expected.computeIfAbsent(id, it -> new StatusOracle(client, calendar, it).levels()));
+                for (String url : Depth.sample(
+                        status.findValuesAsString("url").stream().distinct().toList(), 2)) {
                     Answer.of(mvc, 200, get(url).with(as.visitor(reader)));
                 }
                 overall.add(status.path("overall").asString());

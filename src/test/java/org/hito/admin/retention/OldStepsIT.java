@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.platform.CommunityCalendar;
@@ -23,6 +22,7 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.workflow.history.HistoryCheck;
 import org.hito.workflow.history.HistoryMismatch;
 import org.junit.jupiter.api.Test;
@@ -71,7 +71,7 @@ class OldStepsIT {
     void what_the_engine_forgets_is_read_as_before_today_and_on_earlier_days() {
         Instant now = clock.instant();
         clock.moveTo(now);
-        List<Instant> days = Stream.of(30, 200, 500, 900)
+        List<Instant> days = Depth.sample(List.of(30, 200, 500, 900), 2).stream()
                 .map(it -> now.minus(Duration.ofDays(it)))
                 .toList();
         List<String> rows = rows(days);
@@ -160,16 +160,17 @@ class OldStepsIT {
     private Map<String, String> answers() {
         Map<String, String> answers = new LinkedHashMap<>();
         LocalDate today = calendar.today();
-        for (String initiative : jdbc.sql("SELECT id::text FROM initiative WHERE demo ORDER BY name")
+        List<String> initiatives = jdbc.sql("SELECT id::text FROM initiative WHERE demo ORDER BY name")
                 .query(String.class)
-                .list()) {
+                .list();
+        for (String initiative : Depth.sample(initiatives, 3)) {
             String diagram = "/initiatives/" + initiative + "/diagram";
             answers.put(diagram, read(diagram));
             answers.put(diagram + "/times", read(diagram + "/times"));
             answers.put(diagram + " then", read(diagram + "?at=" + today.minusDays(40)));
         }
-        for (String process :
-                List.of("initiative-lifecycle", "phase-mobilisation", "council-approval", "project-gate")) {
+        for (String process : Depth.sample(
+                List.of("initiative-lifecycle", "phase-mobilisation", "council-approval", "project-gate"), 2)) {
             for (String page : List.of("/audit/times", "/audit/times/cases", "/audit/times.csv")) {
                 answers.put(page + process, read(page + "?model=" + process));
             }

@@ -9,6 +9,7 @@ import org.hito.audit.RecordCheck;
 import org.hito.audit.TrailVerifier;
 import org.hito.audit.TrailVerifier.Verdict;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -20,7 +21,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @DemoTest
 class LargeDataIT {
 
-    private static final int TIMES = 3;
+    private static final int TIMES = Depth.of(2, 3);
 
     @Autowired
     Environment environment;

@@ -50,6 +50,7 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
 import org.hito.testing.CouncilCommands;
+import org.hito.testing.Depth;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -117,7 +118,7 @@ class RandomCouncilHistoriesIT {
 
     static IntStream seeds() {
         int first = Integer.getInteger("council.first", 0);
-        return IntStream.range(first, first + Integer.getInteger("council.histories", 24));
+        return IntStream.range(first, first + Integer.getInteger("council.histories", Depth.of(6, 24)));
     }
 
     @ParameterizedTest

@@ -18,6 +18,7 @@ import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ import tools.jackson.databind.json.JsonMapper;
 class GlobalSearchIT {
 
     private static final int ALL = 10_000;
+    private static final int PAGES_PER_TYPE = Depth.of(1, 2);
 
     @Autowired
     MockMvc mvc;
@@ -183,8 +185,8 @@ class GlobalSearchIT {
             Stream<SearchHit> hidden = all("auditor", type).stream()
                     .filter(it ->
                             !found.contains(it) && it.url().endsWith(it.id().toString()));
-            for (SearchHit hit :
-                    Stream.concat(found.stream().limit(2), hidden.limit(2)).toList()) {
+            for (SearchHit hit : Stream.concat(found.stream().limit(PAGES_PER_TYPE), hidden.limit(PAGES_PER_TYPE))
+                    .toList()) {
                 int status = open(user, hit.url()).getStatus();
                 if ((status == 200) != found.contains(hit)) {
                     wrong.add(type + " " + hit.url() + " answers " + status);

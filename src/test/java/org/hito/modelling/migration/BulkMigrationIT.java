@@ -19,13 +19,14 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.initiative.Phase;
 import org.hito.modelling.release.ModelRelease;
+import org.hito.testing.Depth;
 import org.hito.testing.PausedJobs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 
-/** Fifty initiatives are migrated as rehearsed, although the work is cut off in the middle of one of them. */
+/** Many initiatives are migrated as rehearsed, although the work is cut off in the middle of one of them. */
 class BulkMigrationIT extends MigrationTestBase {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -52,10 +53,11 @@ class BulkMigrationIT extends MigrationTestBase {
     void theResultMatchesTheRehearsalAfterAKilledConnection() throws SQLException {
         ModelRelease source = activate(
                 phase().replace("Valorar el entorno", "Estudiar el entorno").files());
-        List<Stage> early = several(24, "formulate-hypothesis");
-        List<Stage> late = several(20, "assess-environment");
-        List<Stage> voting = several(6, "submit-milestone");
+        List<Stage> early = several(Depth.of(3, 24), "formulate-hypothesis");
+        List<Stage> late = several(Depth.of(5, 20), "assess-environment");
+        List<Stage> voting = several(Depth.of(2, 6), "submit-milestone");
         voting.forEach(creation::work);
+        int total = early.size() + late.size() + voting.size();
         List<Stage> held = List.of(early.get(0), early.get(1), late.get(0), late.get(1), voting.get(0));
         held.forEach(it -> command(it, "hold"));
         Stage movesOn = at("formulate-hypothesis");
@@ -67,18 +69,20 @@ class BulkMigrationIT extends MigrationTestBase {
         call(admin, 409, bulk, request);
         call(movesOn.director(), 403, bulk + "/rehearsal", Map.of());
         call(admin, 202, bulk + "/rehearsal", Map.of());
-        assertThat(finished(source)).isEqualTo(new BulkProgress(0, 51, 0, 0, 0));
-        assertThat(read(admin, bulk)).contains("Migrar 51 iniciativas", "Revisión jurídica");
+        assertThat(finished(source)).isEqualTo(new BulkProgress(0, total + 1, 0, 0, 0));
+        assertThat(read(admin, bulk)).contains("Migrar " + (total + 1) + " iniciativas", "Revisión jurídica");
         Map<String, List<String>> rehearsed = JSON.readTree(read(admin, "/api" + bulk + "?limit=100"))
                 .path("items")
                 .valueStream()
                 .collect(Collectors.toMap(it -> it.path("initiative").asString(), MigrationTestBase::changes));
         creation.work(movesOn);
 
+        int before = Depth.of(1, 10);
         Stage victim = late.stream()
+                .filter(it -> !held.contains(it))
                 .sorted(Comparator.comparing(it -> it.initiative().toString()))
                 .toList()
-                .get(10);
+                .get(before);
         List<String> untouched = state(victim);
         try (Connection blocker = database.getConnection();
                 Statement sql = blocker.createStatement()) {
@@ -90,13 +94,13 @@ class BulkMigrationIT extends MigrationTestBase {
             await().atMost(PATIENCE).until(() -> sql.executeQuery(
                             "SELECT pg_terminate_backend(pid) FROM pg_locks WHERE NOT granted AND pg_backend_pid() = ANY (pg_blocking_pids(pid))")
                     .next());
-            assertThat(queue.progress(source.id()).migrated()).isBetween(10, 49);
+            assertThat(queue.progress(source.id()).migrated()).isBetween(before, total - 1);
             assertThat(state(victim)).isEqualTo(untouched);
             assertThat(read(admin, bulk)).contains("Migración en curso");
             blocker.rollback();
         }
 
-        assertThat(finished(source)).isEqualTo(new BulkProgress(0, 0, 0, 50, 1));
+        assertThat(finished(source)).isEqualTo(new BulkProgress(0, 0, 0, total, 1));
         assertThat(read(admin, bulk)).contains("cambió desde el simulacro", "Hay una iniciativa por migrar");
         for (Stage stage : held) {
             assertThat(creation.waiting(stage)).isEmpty();

@@ -12,6 +12,7 @@ import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Question;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +24,7 @@ import org.springframework.context.MessageSource;
  */
 class RandomTablesTest {
 
-    private static final int TABLES = Integer.getInteger("tables", 400);
+    private static final int TABLES = Integer.getInteger("tables", Depth.of(100, 400));
     private static final long FIRST_SEED = Long.getLong("tables.seed", 0);
     private static final MessageSource TEXTS = MessageBundles.of("i18n/measurement-import");
 

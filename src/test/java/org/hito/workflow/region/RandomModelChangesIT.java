@@ -18,6 +18,7 @@ import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.Projects;
+import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
 import org.hito.workflow.region.RandomChange.Answer;
 import org.hito.workflow.task.FormCommands;
@@ -65,7 +66,7 @@ class RandomModelChangesIT extends ReleaseTestBase {
     private final Map<String, List<Answer>> answers = new HashMap<>();
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("model.changes", 40) / MODELS.size());
+        return IntStream.range(0, Integer.getInteger("model.changes", Depth.of(10, 40)) / MODELS.size());
     }
 
     @ParameterizedTest
