@@ -22,7 +22,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Programs and settings written for a release keep working: see {@code src/test/resources/released/README.md}. */
 @ParameterizedClass
-@ValueSource(strings = {"a10608f", "18e81ffd"})
+@ValueSource(strings = {"a10608f", "18e81ffd", "279c79ee"})
 class ReleasedInterfaceTest {
 
     private static final Path DOCUMENT = Path.of("src/docs/openapi.json");

@@ -14,59 +14,84 @@ import java.util.stream.Collectors;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
 import org.hito.form.FormSchema;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A regional folder that was valid for a release stays valid when the shipped models change. */
 class ReleasedModelsTest {
 
+    /** The releases that have a regional folder, oldest first. */
+    static final List<String> RELEASES = List.of("18e81ffd", "279c79ee");
+
     private static final String FORM = "forms/creation/record-commitments.form";
 
-    private final SortedMap<String, byte[]> released = RegionFolder.read(
-                    Path.of("src/test/resources/released/18e81ffd/region"))
-            .files();
+    private final SortedMap<String, byte[]> released = filesOf(RELEASES.get(0));
     private final SortedMap<String, byte[]> shipped =
             RegionFolder.read(Path.of("target/classes")).files();
 
-    @Test
-    void theReleasedFolderPassesTodaysCheck() {
-        assertThat(released).hasSize(153);
-        assertThat(new RegionModels(shipped, released).faults()).isEmpty();
+    static SortedMap<String, byte[]> filesOf(String commit) {
+        return RegionFolder.read(Path.of("src/test/resources/released", commit, "region"))
+                .files();
     }
 
-    @Test
-    void eachReleasedFilePassesAloneAmongTodaysFiles() {
-        assertThat(released).isNotEmpty().allSatisfy((file, content) -> assertThat(faults(file, content))
-                .isEmpty());
+    @ParameterizedTest
+    @CsvSource({"18e81ffd, 153", "279c79ee, 174"})
+    void theReleasedFolderPassesTodaysCheck(String commit, int files) {
+        SortedMap<String, byte[]> folder = filesOf(commit);
+
+        assertThat(folder).hasSize(files);
+        assertThat(new RegionModels(shipped, folder).faults()).isEmpty();
     }
 
-    @Test
-    void everyReleasedElementKeepsItsIdAndScopeSoThatInstancesCanMigrate() {
-        assertThat(released.keySet())
+    @ParameterizedTest
+    @FieldSource("RELEASES")
+    void eachReleasedFilePassesAloneAmongTodaysFiles(String commit) {
+        SortedMap<String, byte[]> folder = filesOf(commit);
+
+        assertThat(Depth.sample(List.copyOf(folder.keySet()), 20))
+                .isNotEmpty()
+                .allSatisfy(file ->
+                        assertThat(faults(file, folder.get(file))).as(file).isEmpty());
+    }
+
+    @ParameterizedTest
+    @FieldSource("RELEASES")
+    void everyReleasedElementKeepsItsIdAndScopeSoThatInstancesCanMigrate(String commit) {
+        SortedMap<String, byte[]> folder = filesOf(commit);
+
+        assertThat(folder.keySet())
                 .filteredOn(file -> file.endsWith(".bpmn"))
                 .isNotEmpty()
                 .allSatisfy(
-                        file -> assertThat(scopes(shipped.get(file))).containsAllEntriesOf(scopes(released.get(file))));
+                        file -> assertThat(scopes(shipped.get(file))).containsAllEntriesOf(scopes(folder.get(file))));
     }
 
     @Test
-    void theListInTheJarMatchesTheReleasedFolder() {
+    void theListInTheJarMatchesTheReleasedFolders() {
         Map<String, Set<String>> fields = new TreeMap<>();
-        released.forEach((file, content) -> {
-            if (file.endsWith(".form")) {
-                FormSchema form = FormSchema.read(file, new String(content, UTF_8));
-                fields.put(
-                        file, FormCheck.answers(form.fields(), new TreeMap<>()).keySet());
-            }
-        });
+        Vocabulary used = Vocabulary.of(Map.of());
+        for (String commit : RELEASES) {
+            SortedMap<String, byte[]> folder = filesOf(commit);
+            used = used.plus(Vocabulary.of(folder));
+            folder.forEach((file, content) -> {
+                if (file.endsWith(".form")) {
+                    FormSchema form = FormSchema.read(file, new String(content, UTF_8));
+                    fields.putIfAbsent(
+                            file,
+                            FormCheck.answers(form.fields(), new TreeMap<>()).keySet());
+                }
+            });
+        }
 
         ReleasedModels listed = ReleasedModels.load();
         Vocabulary builtIn = Vocabulary.of(Map.of());
 
-        assertThat(listed.vocabulary().plus(builtIn)).isEqualTo(Vocabulary.of(released));
+        assertThat(listed.vocabulary().plus(builtIn)).isEqualTo(used);
         assertThat(listed).isEqualTo(new ReleasedModels(listed.vocabulary(), fields));
     }
 

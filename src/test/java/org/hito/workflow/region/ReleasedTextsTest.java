@@ -15,23 +15,26 @@ import org.junit.jupiter.api.Test;
 
 class ReleasedTextsTest {
 
-    private static final Path RELEASED = Path.of("src/test/resources/released/18e81ffd/region");
-
     @Test
     void aCopyOfTheReleasedModelsAndFormsKeepsItsEnglish() throws IOException {
-        SortedMap<String, byte[]> released = files(RELEASED);
         if (Boolean.getBoolean("docs.write")) {
             Set<String> fingerprints = new TreeSet<>();
-            EnglishOfRegion.spanish(released)
-                    .forEach((key, text) -> fingerprints.add(ReleasedTexts.fingerprint(key, text)));
+            for (String commit : ReleasedModelsTest.RELEASES) {
+                EnglishOfRegion.spanish(ReleasedModelsTest.filesOf(commit))
+                        .forEach((key, text) -> fingerprints.add(ReleasedTexts.fingerprint(key, text)));
+            }
             Files.write(Path.of("src/main/resources", ReleasedTexts.FILE), fingerprints);
             return;
         }
 
-        assertThat(released).isNotEmpty();
-        assertThat(EnglishOfRegion.texts(files(Path.of("")), released))
-                .as("texts that lose their English")
-                .isEmpty();
+        SortedMap<String, byte[]> shipped = files(Path.of(""));
+        for (String commit : ReleasedModelsTest.RELEASES) {
+            SortedMap<String, byte[]> released = ReleasedModelsTest.filesOf(commit);
+            assertThat(released).isNotEmpty();
+            assertThat(EnglishOfRegion.texts(shipped, released))
+                    .as("texts of %s that lose their English", commit)
+                    .isEmpty();
+        }
     }
 
     private static SortedMap<String, byte[]> files(Path root) throws IOException {
