@@ -73,11 +73,16 @@ public class ApiClient {
     }
 
     Answer put(String person, String path, Object body) {
+        return ask(person, "PUT", path, body);
+    }
+
+    /** Any method, with a JSON body. */
+    Answer ask(String person, String method, String path, Object body) {
         return send(
                 person,
                 request(path)
                         .header("Content-Type", "application/json")
-                        .PUT(BodyPublishers.ofString(json.writeValueAsString(body))));
+                        .method(method, BodyPublishers.ofString(json.writeValueAsString(body))));
     }
 
     /** Any method, with an empty object where a body goes. */
@@ -157,6 +162,11 @@ public class ApiClient {
     /** What stands in the header of whoever asks by other means. */
     String bearerOf(String person) {
         return bearer(person);
+    }
+
+    /** Sends the requests of this name with a token that already exists. */
+    void useToken(String name, String token) {
+        bearers.put(name, "Bearer " + token);
     }
 
     private String bearer(String person) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -87,6 +88,8 @@ class FormatOneIT extends ReleasedData {
                 assertThat(year.path("year").asInt()).isEqualTo(2026);
                 assertThat(year.path("status").asString()).isEqualTo("PLANNING");
             });
+        });
+        assertThat(Depth.sample(operating, 1)).allSatisfy(id -> {
             people.work(
                     id,
                     it -> !it.path("project").isObject(),

@@ -10,8 +10,8 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.Deque;
@@ -22,10 +22,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.hito.assurance.proof.UnpackedProof;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.OwnContext;
 import org.hito.testing.ValidatesResponses;
 import org.hito.workflow.history.HistoryCheck;
@@ -39,7 +41,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.annotation.Import;
@@ -59,7 +61,21 @@ import tools.jackson.databind.json.JsonMapper;
 @OwnContext("upgrades released data at startup")
 abstract class ReleasedData {
 
-    private static final List<String> READERS = List.of("director", "council1", "auditor", "admin");
+    private static final List<String> READERS =
+            Depth.of(List.of("director"), List.of("director", "council1", "auditor", "admin"));
+    private static final int MOST_PAGES = Depth.of(20, Integer.MAX_VALUE);
+    private static final List<String> PROJECTS = Depth.sample(
+            List.of(
+                    "Idea por ajustar",
+                    "Revisión por hacer",
+                    "Fuera del alcance",
+                    "De una sola empresa",
+                    "Formulación por hacer",
+                    "Avance por informar",
+                    "Resultados por informar",
+                    "Ante el Consejo Asesor",
+                    "Misión comercial conjunta"),
+            3);
     private static final Pattern LINK = Pattern.compile("<a [^>]*href=\"(/[^\"#?]*)\"");
     private static final String ID = "[0-9a-f]{8}-[0-9a-f-]{27}|\\d+";
 
@@ -87,6 +103,7 @@ abstract class ReleasedData {
     Player player;
     ReleasedWork people;
     private final Map<String, Integer> forms = new TreeMap<>();
+    private List<JsonNode> migrationChanges;
     private List<String> replayDifferences;
 
     /** The folder of the release below {@code src/test/resources/released}. */
@@ -95,12 +112,21 @@ abstract class ReleasedData {
     /** How many different user tasks are open after the upgrade. */
     abstract int kindsOfOpenTasks();
 
+    /** Lets a release add the tokens and variables that its recorded requests use. */
+    void beforeReplay(Map<String, String> variables) {}
+
+    /** Whether the release recorded process steps in the audit log. If not, pages say that earlier steps are unproven. */
+    boolean auditedItsSteps() {
+        return false;
+    }
+
     /** Runs what needs the data as the release left them. */
     @BeforeAll
-    void openFormsAndReplayRequests() {
+    void inspectTheUntouchedDataAndReplayRequests() {
         clock.moveTo(StandingClock.day(settings));
         client = new ApiClient(port, as);
-        player = new Player(client, clock);
+        Clock communityClock = StandingClock.inCommunityZone(settings);
+        player = new Player(client, communityClock);
         people = new ReleasedWork(client, player);
         for (String person : ReleasedWork.EVERYBODY) {
             for (JsonNode task : people.tasks(person, it -> true)) {
@@ -109,8 +135,26 @@ abstract class ReleasedData {
                         .status());
             }
         }
-        LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
-        replayDifferences = new ReleasedRequests(client, today).replay(commit());
+        migrationChanges = rehearseMigrations();
+        Map<String, String> variables =
+                new HashMap<>(Map.of("today", LocalDate.now(communityClock).toString()));
+        beforeReplay(variables);
+        replayDifferences = new ReleasedRequests(client, variables).replay(commit());
+    }
+
+    private List<JsonNode> rehearseMigrations() {
+        String release =
+                jdbc.queryForObject("SELECT id::text FROM modelling_release WHERE status = 'ACTIVE'", String.class);
+        List<String> initiatives = Depth.isThorough()
+                ? jdbc.queryForList("SELECT id::text FROM initiative", String.class)
+                : Stream.of("Cafés Especiales", "Energía")
+                        .map(people::initiative)
+                        .toList();
+        return initiatives.stream()
+                .map(id -> client.post(
+                        "admin", "/api/initiatives/" + id + "/migration/rehearsal", Map.of("release", release)))
+                .flatMap(it -> it.must(200).body().path("changes").valueStream())
+                .toList();
     }
 
     @BeforeEach
@@ -133,17 +177,8 @@ abstract class ReleasedData {
 
     @Test
     void everyInitiativeCanBeMigratedToTheCurrentModels() {
-        String release =
-                jdbc.queryForObject("SELECT id::text FROM modelling_release WHERE status = 'ACTIVE'", String.class);
-
-        List<JsonNode> changes = jdbc.queryForList("SELECT id::text FROM initiative", String.class).stream()
-                .map(id -> client.post(
-                        "admin", "/api/initiatives/" + id + "/migration/rehearsal", Map.of("release", release)))
-                .flatMap(it -> it.must(200).body().path("changes").valueStream())
-                .toList();
-
-        assertThat(changes)
-                .as("%s", changes)
+        assertThat(migrationChanges)
+                .as("%s", migrationChanges)
                 .extracting(it -> it.path("kind").asString())
                 .contains("PROCESS_MIGRATED")
                 .doesNotContain("BLOCKED", "STEP_SKIPPED", "TASK_REMOVED", "TASK_ADDED", "DRAFT_CHANGED");
@@ -159,10 +194,12 @@ abstract class ReleasedData {
         assertThat(steps.all()).isEmpty();
         String initiative = "/initiatives/" + people.initiative("Energía");
         for (String page : List.of(initiative + "/diagram", initiative + "/history/verification", "/audit/times")) {
-            assertThat(read(page, as.session("auditor")).body())
-                    .as(page)
-                    .contains("no puede probar cómo eran antes")
-                    .doesNotContain("Paso de un proceso");
+            HttpResponse<String> response = read(page, as.session("auditor"));
+            assertThat(response.statusCode()).as(page).isEqualTo(200);
+            assertThat(response.body()).as(page).doesNotContain("Paso de un proceso");
+            assertThat(response.body().contains("no puede probar cómo eran antes"))
+                    .as("%s says that earlier steps are unproven", page)
+                    .isEqualTo(!auditedItsSteps());
         }
 
         String shift =
@@ -183,28 +220,27 @@ abstract class ReleasedData {
     /** Where the trail of that time is silent, nothing is told to be wrong. */
     @Test
     void whatWasWrittenThenIsCheckedWithoutThisServer(@TempDir Path folder) throws Exception {
-        byte[] zip = browser.send(
-                        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/api/audit/proof.zip"))
-                                .header("Authorization", as.bearer("auditor"))
-                                .build(),
-                        BodyHandlers.ofByteArray())
-                .body();
+        String scope = Depth.isThorough() ? "/api/audit" : "/api/initiatives/" + people.initiative("Cafés Especiales");
+        byte[] zip = client.bytes("auditor", scope + "/proof.zip");
+        Path checkpoints = Path.of("src/test/resources/released", commit(), "data/checkpoints");
 
-        UnpackedProof.Verdict verdict = UnpackedProof.of(zip, folder).verify();
+        UnpackedProof.Verdict verdict = UnpackedProof.of(zip, folder)
+                .verify(checkpoints.toAbsolutePath().toString());
 
         assertThat(verdict.says()).contains("Everything fits");
-        assertThat(verdict.exit()).isZero();
+        assertThat(verdict.exit()).as(verdict.says()).isZero();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"director", "council1", "auditor", "admin"})
+    @FieldSource("READERS")
     void everyKindOfPageOpens(String person) {
         String session = as.session(person);
         Map<String, String> refused = new TreeMap<>();
         Set<String> kinds = new TreeSet<>(Set.of("/"));
         Deque<String> ahead = new ArrayDeque<>(kinds);
-        while (!ahead.isEmpty()) {
-            String path = ahead.remove();
+        for (int opened = 0; opened < MOST_PAGES && !ahead.isEmpty(); opened++) {
+            // Taking from both ends lets a short crawl reach records as well as the menu.
+            String path = opened % 2 == 0 ? ahead.removeFirst() : ahead.removeLast();
             HttpResponse<String> page = read(path, session);
             if (page.statusCode() != 200 || page.uri().getPath().equals("/sign-in")) {
                 refused.put(path, String.valueOf(page.statusCode()));
@@ -236,7 +272,7 @@ abstract class ReleasedData {
         Set<String> told = new TreeSet<>();
         for (String person : READERS) {
             Map<String, String> first = new HashMap<>();
-            for (String path : paths) {
+            for (String path : sampleWithLists(paths)) {
                 String list = path.replaceFirst("/\\{.*", "");
                 String filled = path.replaceFirst("\\{[^}]+}", first.getOrDefault(list, "unknown"))
                         .replaceAll("\\{[^}]+}", "1");
@@ -251,7 +287,15 @@ abstract class ReleasedData {
         }
 
         assertThat(failed).isEmpty();
-        assertThat(told).hasSizeGreaterThan(60);
+        assertThat(told).hasSizeGreaterThan(Depth.of(10, 60));
+    }
+
+    /** A sample of the paths, with the lists that supply their ids. */
+    private static List<String> sampleWithLists(List<String> paths) {
+        List<String> sample = Depth.sample(paths, 25);
+        return paths.stream()
+                .filter(path -> sample.stream().anyMatch(it -> it.equals(path) || it.startsWith(path + "/{")))
+                .toList();
     }
 
     @Test
@@ -266,6 +310,7 @@ abstract class ReleasedData {
         assertThat(page.statusCode()).isEqualTo(200);
     }
 
+    /** The default build does the next task of every phase, and finishes one phase. */
     @ParameterizedTest
     @CsvSource({
         "Agroindustria, MOBILISATION",
@@ -279,24 +324,16 @@ abstract class ReleasedData {
     void aPhaseThatHadBegunIsFinishedAndApproved(String name, String phase) {
         String id = people.initiative(name);
         assertThat(milestone(id, phase)).isNotEqualTo("APPROVED");
+        boolean finish = Depth.isThorough() || name.equals("Moda Infantil");
 
-        people.work(id, it -> !it.has("project") || it.path("project").isNull(), () -> milestone(id, phase)
-                .startsWith("APPROVED"));
+        people.work(
+                id,
+                it -> !it.path("project").isObject(),
+                () -> !finish || milestone(id, phase).startsWith("APPROVED"));
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "Idea por ajustar",
-                "Revisión por hacer",
-                "Fuera del alcance",
-                "De una sola empresa",
-                "Formulación por hacer",
-                "Avance por informar",
-                "Resultados por informar",
-                "Ante el Consejo Asesor",
-                "Misión comercial conjunta"
-            })
+    @FieldSource("PROJECTS")
     void aProjectPassesItsNextGate(String name) {
         JsonNode project = project(name);
         int decisions = decisions(project);

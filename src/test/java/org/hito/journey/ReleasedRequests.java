@@ -1,12 +1,13 @@
 package org.hito.journey;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.hito.testing.Depth;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -16,12 +17,12 @@ final class ReleasedRequests {
     private static final Pattern VARIABLE = Pattern.compile("\\{(\\w+)}");
 
     private final ApiClient client;
-    private final Map<String, String> variables = new HashMap<>();
+    private final Map<String, String> variables;
     private final List<String> differences = new ArrayList<>();
 
-    ReleasedRequests(ApiClient client, LocalDate today) {
+    ReleasedRequests(ApiClient client, Map<String, String> variables) {
         this.client = client;
-        variables.put("today", today.toString());
+        this.variables = new HashMap<>(variables);
     }
 
     static List<JsonNode> recordedOn(String commit) {
@@ -33,7 +34,7 @@ final class ReleasedRequests {
 
     /** Returns every changed status or problem type, and every field that is gone or has another JSON type. */
     List<String> replay(String commit) {
-        for (JsonNode recorded : recordedOn(commit)) {
+        for (JsonNode recorded : withSampledDownloads(recordedOn(commit))) {
             String place = recorded.path("method").asString() + " "
                     + recorded.path("path").asString() + " ";
             ApiClient.Answer answer = send(recorded);
@@ -51,6 +52,17 @@ final class ReleasedRequests {
         return differences;
     }
 
+    /** Files are slow to make, and only their status is compared. */
+    private static List<JsonNode> withSampledDownloads(List<JsonNode> requests) {
+        List<JsonNode> downloads = requests.stream()
+                .filter(it -> it.path("method").asString().equals("GET") && !it.has("response"))
+                .toList();
+        List<JsonNode> sample = Depth.sample(downloads, 3);
+        return requests.stream()
+                .filter(it -> sample.contains(it) || !downloads.contains(it))
+                .toList();
+    }
+
     private ApiClient.Answer send(JsonNode request) {
         String user = request.path("user").asString();
         String method = request.path("method").asString();
@@ -59,11 +71,15 @@ final class ReleasedRequests {
             return client.upload(
                     user, filled("{initiative}"), request.path("upload").asString(), ApiClient.PDF);
         }
+        if (request.has("file")) {
+            byte[] content = request.at("/file/text").asString().getBytes(StandardCharsets.UTF_8);
+            return client.bring(user, path, request.at("/file/name").asString(), content);
+        }
         if (!request.has("body")) {
             return client.ask(user, method, path);
         }
         JsonNode body = JsonMapper.shared().readTree(filled(request.path("body").toString()));
-        return method.equals("PUT") ? client.put(user, path, body) : client.post(user, path, body);
+        return client.ask(user, method, path, body);
     }
 
     private String filled(String text) {

@@ -11,28 +11,43 @@ import tools.jackson.databind.JsonNode;
 /** The people of a released demonstration, who go on with what was open. */
 record ReleasedWork(ApiClient client, Player player) {
 
-    private static final int MOST_STEPS = 60;
+    private static final int MOST_TASKS = 300;
     private static final List<String> ADVISERS =
             IntStream.rangeClosed(1, 9).mapToObj(n -> "advisor" + n).toList();
+    private static final List<List<String>> GROUPS = List.of(Player.TEAM, Player.COUNCIL, ADVISERS);
     static final List<String> EVERYBODY =
             Stream.concat(Player.EVERYBODY.stream(), ADVISERS.stream()).toList();
 
-    /** Everybody does what is asked, one thing after the other, until it is done. */
+    /**
+     * Completes matching tasks until the condition holds. The team, the council and the advisers work in turn, each until it has nothing
+     * left, so that few empty task lists are read.
+     */
     void work(String initiative, Predicate<JsonNode> what, BooleanSupplier done) {
-        for (int step = 0; step < MOST_STEPS; step++) {
-            for (String person : EVERYBODY) {
+        int completed = 0;
+        int idleGroups = 0;
+        int group = 0;
+        while (completed < MOST_TASKS && idleGroups < GROUPS.size()) {
+            int before = completed;
+            for (String person : GROUPS.get(group)) {
                 List<JsonNode> open = initiative.isEmpty()
                         ? tasks(person, what)
                         : player.tasks(person, initiative).stream().filter(what).toList();
                 if (!open.isEmpty()) {
                     player.complete(person, initiative, open.get(0), Map.of());
+                    completed++;
                     if (done.getAsBoolean()) {
                         return;
                     }
                 }
             }
+            if (completed == before) {
+                idleGroups++;
+                group = (group + 1) % GROUPS.size();
+            } else {
+                idleGroups = 0;
+            }
         }
-        throw new AssertionError("It does not end");
+        throw new AssertionError("The work has not ended after " + completed + " tasks");
     }
 
     List<JsonNode> tasks(String person, Predicate<JsonNode> which) {

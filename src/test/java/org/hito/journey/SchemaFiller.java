@@ -20,8 +20,9 @@ class SchemaFiller {
 
     private static final String PLAUSIBLE = "Respuesta verosímil de quien conoce la región. ";
 
-    private final JsonMapper json = new JsonMapper();
-    private final FeelEngine feel = new FeelEngine.Builder().build();
+    private static final FeelEngine FEEL = new FeelEngine.Builder().build();
+
+    private final JsonMapper json = JsonMapper.shared();
     private final Supplier<String> upload;
     private final Map<String, JsonNode> told;
     private final Clock clock;
@@ -87,7 +88,7 @@ class SchemaFiller {
         if (condition.isEmpty()) {
             return false;
         }
-        var result = feel.evalExpression(condition.substring(1), new HashMap<>(seen));
+        var result = FEEL.evalExpression(condition.substring(1), new HashMap<>(seen));
         return result.isRight() && Boolean.TRUE.equals(result.toOption().get());
     }
 

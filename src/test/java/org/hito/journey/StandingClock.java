@@ -1,6 +1,8 @@
 package org.hito.journey;
 
+import java.time.Clock;
 import java.time.Instant;
+import java.time.ZoneId;
 import org.hito.platform.MovableClock;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.env.Environment;
@@ -16,6 +18,11 @@ class StandingClock implements BeanPostProcessor {
 
     static Instant day(Environment settings) {
         return settings.getRequiredProperty(ReleasedFolder.WRITTEN, Instant.class);
+    }
+
+    /** The same moment in the community's time zone, whose date can differ from the date in UTC. */
+    static Clock inCommunityZone(Environment settings) {
+        return Clock.fixed(day(settings), ZoneId.of(settings.getRequiredProperty("hito.zone")));
     }
 
     @Override

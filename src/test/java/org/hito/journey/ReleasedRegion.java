@@ -1,0 +1,153 @@
+package org.hito.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.Map;
+import org.camunda.bpm.engine.RepositoryService;
+import org.hito.platform.MovableClock;
+import org.hito.testing.As;
+import org.hito.testing.DemoTest;
+import org.hito.testing.OwnContext;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import tools.jackson.databind.JsonNode;
+
+/** A chamber that copied all models and forms of a release into its regional folder upgrades, and works with those copies. */
+@DemoTest
+@Import(StandingClock.class)
+@OwnContext("starts with released data and a regional folder")
+abstract class ReleasedRegion {
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    MovableClock clock;
+
+    @Autowired
+    RepositoryService repository;
+
+    @Autowired
+    Environment settings;
+
+    private ApiClient client;
+    private Player player;
+    private ReleasedWork people;
+
+    /** The folder of the release below {@code src/test/resources/released}. */
+    abstract String commit();
+
+    /** How many models and forms the release has. */
+    abstract int fileCount();
+
+    static void open(DynamicPropertyRegistry settings, String commit, String written) throws IOException, SQLException {
+        ReleasedFolder.of(commit).open(settings, written);
+        settings.add("hito.models-dir", () -> folder(commit).toString());
+    }
+
+    private static Path folder(String commit) {
+        return Path.of("src/test/resources/released", commit, "region");
+    }
+
+    @BeforeEach
+    void connect() {
+        clock.moveTo(StandingClock.day(settings));
+        client = new ApiClient(port, as);
+        player = new Player(client, StandingClock.inCommunityZone(settings));
+        people = new ReleasedWork(client, player);
+    }
+
+    @Test
+    void theFolderIsWhatRuns() throws IOException {
+        String deployment = repository
+                .createProcessDefinitionQuery()
+                .processDefinitionKey("initiative-lifecycle")
+                .latestVersion()
+                .singleResult()
+                .getDeploymentId();
+
+        try (InputStream list = repository.getResourceAsStream(deployment, "region.txt")) {
+            assertThat(new String(list.readAllBytes(), StandardCharsets.UTF_8).lines())
+                    .hasSize(fileCount())
+                    .allSatisfy(file -> assertThat(repository.getResourceAsStream(deployment, file))
+                            .as(file)
+                            .hasBinaryContent(
+                                    Files.readAllBytes(folder(commit()).resolve(file))));
+        }
+    }
+
+    @Test
+    void aNewInitiativeIsLaunchedAndClosesItsFirstYear() {
+        String id = player.register("Con modelos regionales");
+
+        people.work(id, task -> true, () -> status("/api/initiatives/" + id).equals("OPERATING"));
+        people.work(
+                id,
+                task -> !task.path("project").isObject(),
+                () -> people.years(id).size() == 2);
+
+        assertThat(people.years(id))
+                .extracting(year -> year.path("status").asString())
+                .containsExactly("PLANNING", "CLOSED");
+        people.theTrailIsWhole();
+    }
+
+    @Test
+    void aNewProjectPassesAllGates() {
+        String initiative = people.initiative("Textil");
+        String project = player.propose("director", initiative, Map.of());
+        String path = "/api/projects/" + project;
+
+        people.work(initiative, task -> task.at("/project/id").asString("").equals(project), () -> status(path)
+                .equals("CLOSED"));
+
+        assertThat(client.get("director", path).must(200).body().path("decisions"))
+                .extracting(decision -> decision.path("gate").asString())
+                .containsExactlyInAnyOrder("G0", "G1", "G2", "G3", "G4");
+    }
+
+    @Test
+    void aCancelledProjectIsReopenedAtItsGate() {
+        String initiative = people.initiative("Textil");
+        String project = player.propose("director", initiative, Map.of());
+        player.complete("director", initiative, task(initiative, project), Map.of());
+        player.complete("director", initiative, task(initiative, project), Map.of());
+        JsonNode gate = task(initiative, project);
+        assertThat(client.page(
+                        as.session("director"), "/tasks/" + gate.path("id").asString()))
+                .contains("Cancelar el proyecto")
+                .doesNotContain("Terminar el proyecto");
+        player.complete("director", initiative, gate, Map.of("decision", ProjectJourney.of("KILL")));
+
+        client.post("director", "/api/projects/" + project + "/reopen", Map.of("grounds", "Fue un error"))
+                .must(200);
+
+        assertThat(task(initiative, project).path("definition").asString()).isEqualTo("decide-gate");
+        people.theTrailIsWhole();
+    }
+
+    private JsonNode task(String initiative, String project) {
+        return player.tasks("director", initiative).stream()
+                .filter(it -> it.at("/project/id").asString("").equals(project))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private String status(String path) {
+        return client.get("director", path).must(200).body().path("status").asString();
+    }
+}
