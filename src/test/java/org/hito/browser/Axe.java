@@ -136,7 +136,9 @@ class Axe {
         if (fresh.isEmpty()) {
             return List.of();
         }
-        page.evaluate(SCRIPT);
+        if (page.evaluate("typeof axe").equals("undefined")) {
+            page.evaluate(SCRIPT);
+        }
         List<?> answer = (List<?>) kinds.evaluate(RUN, List.of(TAGS, fresh));
         assertThat((Integer) answer.get(0)).as("rules that were kept").isGreaterThan(MOST_RULES);
         List<?> violations = (List<?>) answer.get(1);

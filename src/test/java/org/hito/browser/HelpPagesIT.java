@@ -9,6 +9,7 @@ import java.util.List;
 import org.hito.browser.Visitor.Screen;
 import org.hito.dashboard.help.Guide;
 import org.hito.testing.As;
+import org.hito.testing.Depth;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -34,9 +35,9 @@ class HelpPagesIT {
 
     @ParameterizedTest
     @EnumSource
-    void aGuideHasItsStepsAndScreenshotInBothLanguages(Guide guide) {
+    void aGuideHasItsStepsAndScreenshot(Guide guide) {
         Scene scene = scene(guide);
-        for (String language : List.of("es", "en")) {
+        for (String language : languages(guide)) {
             try (Visitor visitor = Visitor.withSession(
                     port, new Screen(language, ColorScheme.LIGHT, 1280, true), as.session(scene.user()))) {
                 visitor.page.setViewportSize(1280, 800);
@@ -57,6 +58,12 @@ class HelpPagesIT {
                 visitor.mustBeSound();
             }
         }
+    }
+
+    /** In the default run the guides alternate between the languages. */
+    private static List<String> languages(Guide guide) {
+        List<String> both = List.of("es", "en");
+        return Depth.isThorough() || Boolean.getBoolean("docs.write") ? both : List.of(both.get(guide.ordinal() % 2));
     }
 
     private Scene scene(Guide guide) {

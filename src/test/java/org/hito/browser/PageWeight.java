@@ -7,8 +7,10 @@ import com.microsoft.playwright.BrowserType.LaunchOptions;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.LoadState;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -32,15 +34,20 @@ public final class PageWeight {
                     .launch(new LaunchOptions().setExecutablePath(program.get()).setArgs(Browsers.ARGUMENTS));
             String base = "http://127.0.0.1:" + port;
             BrowserContext signedIn = browser.newContext();
-            Page door = signedIn.newPage();
-            door.navigate(base + "/sign-in");
-            door.fill("#username", person);
-            door.fill("#password", "hito-demo");
-            door.press("#password", "Enter");
-            door.waitForLoadState(LoadState.NETWORKIDLE);
-            // the session without what the browser has kept on its way
-            BrowserContext context = browser.newContext();
-            context.addCookies(signedIn.cookies());
+            Page signIn = signedIn.newPage();
+            signIn.navigate(base + "/sign-in");
+            signIn.fill("#username", person);
+            signIn.fill("#password", "hito-demo");
+            signIn.press("#password", "Enter");
+            signIn.waitForLoadState(LoadState.NETWORKIDLE);
+            return Optional.of(of(browser, signedIn.cookies(), base + path));
+        }
+    }
+
+    /** Measures with an empty cache, in a browser that is already running. */
+    static Bytes of(Browser browser, List<Cookie> cookies, String address) {
+        try (BrowserContext context = browser.newContext()) {
+            context.addCookies(cookies);
             Page page = context.newPage();
             CDPSession wire = context.newCDPSession(page);
             AtomicLong bytes = new AtomicLong();
@@ -49,8 +56,8 @@ public final class PageWeight {
                     (JsonObject end) ->
                             bytes.addAndGet(end.get("encodedDataLength").getAsLong()));
             wire.send("Network.enable");
-            long cold = weigh(page, base + path, bytes);
-            return Optional.of(new Bytes(cold, weigh(page, base + path, bytes)));
+            long cold = weigh(page, address, bytes);
+            return new Bytes(cold, weigh(page, address, bytes));
         }
     }
 

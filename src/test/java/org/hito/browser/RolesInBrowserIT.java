@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.hito.browser.Visitor.Screen;
+import org.hito.testing.As;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -19,9 +20,12 @@ class RolesInBrowserIT {
     @Autowired
     JdbcTemplate jdbc;
 
+    @Autowired
+    As as;
+
     @Test
     void theAuditorReadsTheHistoryAndVerifiesTheChain() {
-        try (Visitor auditor = Visitor.signedIn(port, Screen.DESK, "auditor")) {
+        try (Visitor auditor = Visitor.withSession(port, Screen.DESK, as.session("auditor"))) {
             String initiative =
                     "/initiatives/" + id("SELECT id::text FROM initiative WHERE status = 'OPERATING' AND demo LIMIT 1");
             auditor.open(initiative + "/history");
@@ -36,7 +40,7 @@ class RolesInBrowserIT {
     void aComponentOfTheClusterMapBringsOutWhatItIsJoinedTo() {
         String map = "/initiatives/" + id("SELECT id::text FROM initiative WHERE status = 'OPERATING' AND demo LIMIT 1")
                 + "/map";
-        try (Visitor director = Visitor.signedIn(port, Screen.DESK, "director")) {
+        try (Visitor director = Visitor.withSession(port, Screen.DESK, as.session("director"))) {
             director.open(map);
             var laboratory = director.page.locator("a.map-box:has-text('Laboratorio de ensayos')");
             laboratory.focus();
@@ -53,7 +57,7 @@ class RolesInBrowserIT {
 
     @Test
     void theAdministratorAddsAPerson() {
-        try (Visitor administrator = Visitor.signedIn(port, Screen.DESK, "admin")) {
+        try (Visitor administrator = Visitor.withSession(port, Screen.DESK, as.session("admin"))) {
             administrator.open("/people/new");
             administrator.page.fill("input[name=username]", "nueva.persona");
             administrator.page.fill("input[name=displayName]", "Nueva Persona");
@@ -86,7 +90,7 @@ class RolesInBrowserIT {
     void anAdviserReadsASubmittedDossierAndNeitherRoundsNorHistory() {
         String initiative =
                 "/initiatives/" + id("SELECT id::text FROM initiative WHERE advisory_body IS NOT NULL LIMIT 1");
-        try (Visitor adviser = Visitor.signedIn(port, Screen.DESK, "advisor1")) {
+        try (Visitor adviser = Visitor.withSession(port, Screen.DESK, as.session("advisor1"))) {
             assertThat(adviser.status(initiative + "/dossier")).isEqualTo(200);
             assertThat(adviser.status(initiative + "/history")).isEqualTo(403);
         }

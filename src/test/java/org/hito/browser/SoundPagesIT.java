@@ -2,14 +2,18 @@ package org.hito.browser;
 
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import jakarta.servlet.http.Cookie;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,7 +29,8 @@ import org.hito.spreadsheet.upload.Upload;
 import org.hito.spreadsheet.upload.UploadedFile;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
-import org.jspecify.annotations.Nullable;
+import org.hito.testing.Depth;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -36,10 +41,18 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
-/** Every page, as somebody who may open it sees it, in both languages and schemes, on a desk and on a phone. */
+/**
+ * Checks accessibility, width and console errors of pages in a browser. A thorough run opens every page on two screens, which differ
+ * in language, theme and width. The default run opens a sample of the pages, and the four screens take turns. With
+ * {@code -Dhito.test.pages=/actors}, all pages whose path contains that text are opened on two screens.
+ */
 @DemoTest
 @ExtendWith(Browsers.class)
 class SoundPagesIT {
+
+    private static final String FILTER = System.getProperty("hito.test.pages", "");
+    private static final int LISTED_PAGES = 90;
+    private static final int OTHER_ROUTES = 50;
 
     @LocalServerPort
     int port;
@@ -66,78 +79,92 @@ class SoundPagesIT {
     @Autowired
     MockMvc mvc;
 
-    private String before = "";
-    private @Nullable Visitor visitor;
+    private final Map<Screen, Visitor> visitors = new HashMap<>();
+    private final Map<String, String> sessions = new HashMap<>();
 
-    /** @param by who looks, empty for somebody who has not signed in */
+    /** @param by the user, or empty for somebody who has not signed in */
     record Seen(String by, String path, int status) {}
 
-    record Look(Seen page, Screen screen) {
-
-        String before() {
-            return page.by + " " + screen;
-        }
-    }
-
-    /** One after the other by who looks at which screen, so that each comes once. */
     @TestFactory
     Stream<DynamicTest> pages() throws Exception {
-        List<Seen> seen = seen();
-        seen.addAll(otherRoutes(seen));
-        return IntStream.range(0, seen.size())
-                .boxed()
-                .flatMap(at -> Screen.PAIRS.get(at % Screen.PAIRS.size()).stream()
-                        .map(screen -> new Look(seen.get(at), screen)))
-                .sorted(Comparator.comparing(Look::before))
-                .map(it -> DynamicTest.dynamicTest(
-                        it.before() + " " + it.page.path,
-                        () -> visitor(it).open(it.page.path, it.page.status).mustBeSound()))
-                .onClose(this::leave);
+        List<Seen> listed = seen();
+        List<Seen> pages = new ArrayList<>(select(listed, Seen::path, LISTED_PAGES));
+        pages.addAll(otherRoutes(listed));
+        pages.add(new Seen("director", "/initiatives/00000000-0000-0000-0000-000000000000", 404));
+        pages.add(new Seen("advisor1", "/people", 403));
+        return IntStream.range(0, pages.size()).boxed().flatMap(turn -> screens(turn).stream()
+                .map(screen -> test(pages.get(turn), screen)));
     }
 
-    private Visitor visitor(Look look) {
-        if (visitor == null || !before.equals(look.before())) {
-            leave();
-            before = look.before();
-            visitor = look.page.by.isEmpty()
-                    ? new Visitor(port, look.screen)
-                    : Visitor.withSession(port, look.screen, as.session(look.page.by));
-        }
-        return visitor;
+    @AfterEach
+    void closeVisitors() {
+        visitors.values().forEach(Visitor::close);
     }
 
-    private void leave() {
-        if (visitor != null) {
-            visitor.close();
-        }
+    private static <T> List<T> select(List<T> pages, Function<T, String> path, int sample) {
+        return FILTER.isEmpty()
+                ? Depth.sample(pages, sample)
+                : pages.stream().filter(it -> path.apply(it).contains(FILTER)).toList();
     }
 
-    /** One page of every route that {@link #seen} leaves out, opened by the first role that may. */
-    private List<Seen> otherRoutes(List<Seen> chosen) throws Exception {
-        Set<String> covered = chosen.stream().map(it -> route(it.path)).collect(Collectors.toSet());
+    private static List<Screen> screens(int turn) {
+        return Depth.isThorough() || !FILTER.isEmpty()
+                ? Screen.PAIRS.get(turn % Screen.PAIRS.size())
+                : List.of(Screen.ALL.get(turn % Screen.ALL.size()));
+    }
+
+    private DynamicTest test(Seen page, Screen screen) {
+        return DynamicTest.dynamicTest(page.by + " " + screen + " " + page.path, () -> {
+            Visitor visitor = visitors.computeIfAbsent(screen, it -> new Visitor(port, it));
+            if (page.by.isEmpty()) {
+                visitor.page.context().clearCookies();
+            } else {
+                visitor.useSession(session(page.by));
+            }
+            visitor.open(page.path, page.status).mustBeSound();
+        });
+    }
+
+    private String session(String user) {
+        return sessions.computeIfAbsent(user, as::session);
+    }
+
+    /** One page of each route that {@link #seen} leaves out, with the first role that may open it. */
+    private List<Seen> otherRoutes(List<Seen> listed) throws Exception {
+        Set<String> covered = listed.stream().map(it -> route(it.path)).collect(Collectors.toSet());
+        Map<String, List<String>> candidates = new ReadablePaths(
+                        mappings, types, jdbc, new ApiClient(port, as), 1, Map.of())
+                .all().stream()
+                        .filter(it -> !it.startsWith("/api") && !it.contains(".") && !it.endsWith("/report"))
+                        .filter(it -> !covered.contains(route(it)))
+                        .collect(Collectors.groupingBy(SoundPagesIT::route, TreeMap::new, Collectors.toList()));
         List<Seen> others = new ArrayList<>();
-        for (String path : new ReadablePaths(mappings, types, jdbc, new ApiClient(port, as), 1, Map.of()).all()) {
-            if (path.startsWith("/api") || path.contains(".") || path.endsWith("/report")) {
-                continue;
-            }
-            for (String person : List.of("director", "auditor", "admin", "chair")) {
-                if (!covered.contains(route(path)) && isPage(person, path)) {
-                    covered.add(route(path));
-                    others.add(new Seen(person, path, 200));
-                }
-            }
+        for (String route : select(List.copyOf(candidates.keySet()), Function.identity(), OTHER_ROUTES)) {
+            firstPage(candidates.get(route)).ifPresent(others::add);
         }
         return others;
     }
 
+    private Optional<Seen> firstPage(List<String> paths) throws Exception {
+        for (String path : paths) {
+            for (String user : List.of("director", "auditor", "admin", "chair")) {
+                if (isPage(user, path)) {
+                    return Optional.of(new Seen(user, path, 200));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
     private static String route(String path) {
-        return path.replaceFirst("\\?.*", "").replaceAll("[0-9a-f]{8}-[0-9a-f-]{27}|\\d+", "*");
+        return ReadablePaths.kind(path.replaceFirst("\\?.*", ""));
     }
 
     /** False for files, redirects, errors and fragments of a page. */
     private boolean isPage(String person, String path) throws Exception {
-        var response =
-                mvc.perform(get(path).with(as.visitor(person))).andReturn().getResponse();
+        var response = mvc.perform(get(path).cookie(new Cookie("SESSION", session(person))))
+                .andReturn()
+                .getResponse();
         return response.getStatus() == 200 && response.getContentAsString().contains("<main");
     }
 
@@ -362,8 +389,6 @@ class SoundPagesIT {
                 "/audit/proof",
                 "/audit/bodies/" + id("SELECT id::text FROM council_body LIMIT 1"),
                 "/audit/verification");
-        pages.add(new Seen("director", "/initiatives/00000000-0000-0000-0000-000000000000", 404));
-        pages.add(new Seen("advisor1", "/people", 403));
         return pages;
     }
 

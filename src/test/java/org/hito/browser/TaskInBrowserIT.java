@@ -3,6 +3,7 @@ package org.hito.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.Cookie;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -131,7 +132,9 @@ class TaskInBrowserIT {
     @Test
     void aTaskIsLightOnTheLine() {
         String path = "/tasks/" + task("UserTask_IdentifyCriticalActivities");
-        PageWeight.Bytes bytes = PageWeight.of(port, "director", path).orElseThrow();
+        String origin = "http://127.0.0.1:" + port;
+        Cookie session = new Cookie("SESSION", as.session("director")).setUrl(origin);
+        PageWeight.Bytes bytes = PageWeight.of(Browsers.browser(), List.of(session), origin + path);
         assertThat(bytes.cold()).as("first time").isLessThan(120 << 10);
         assertThat(bytes.warm()).as("once more").isLessThan(15 << 10);
 

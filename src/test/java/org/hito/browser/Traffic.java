@@ -8,19 +8,25 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * What a page still waits for. Playwright's own NETWORKIDLE costs half a second a page; here a page is at rest when it is
- * loaded, no request is under way and none begins within a tenth of a second of its own time, which stands still while a
- * script draws.
+ * Waits until a page is idle: it is loaded, no request is running, and none starts during a short pause. The pause is measured in
+ * the page, so it grows while a script is busy. Playwright's own NETWORKIDLE takes half a second for each page.
  */
 class Traffic {
 
-    private static final String A_WHILE =
-            "() => new Promise(done => requestAnimationFrame(() => setTimeout(done, 100)))";
+    private static final String PAUSE =
+            "millis => new Promise(done => requestAnimationFrame(() => setTimeout(done, millis)))";
+
+    /** A script may still start a navigation, and the browser reports that late. */
+    private static final int MILLIS_AFTER_ACTION = 100;
+
+    /** A new page only starts requests of its own. This covers the 20 ms that htmx takes to settle. */
+    private static final int MILLIS_AFTER_LOAD = 25;
 
     private final Page page;
     private final boolean script;
     private final Set<Request> underWay = new HashSet<>();
     private int begun;
+    private boolean loaded;
 
     Traffic(Page page, boolean script) {
         this.page = page;
@@ -29,6 +35,7 @@ class Traffic {
             begun++;
             underWay.add(request);
         });
+        page.onLoad(it -> loaded = true);
         page.onRequestFinished(underWay::remove);
         page.onRequestFailed(underWay::remove);
         // a script that is refused does not read why, and a browser tells no end of what is not read
@@ -39,6 +46,13 @@ class Traffic {
         });
         // what a page sends while it is left is nobody's to wait for
         page.onFrameNavigated(frame -> underWay.removeIf(request -> !request.isNavigationRequest()));
+    }
+
+    /** Runs the action and waits for all that it causes. */
+    void perform(Runnable action) {
+        loaded = false;
+        action.run();
+        awaitRest();
     }
 
     void awaitRest() {
@@ -54,7 +68,7 @@ class Traffic {
     private boolean quiet() {
         try {
             if (script) {
-                page.evaluate(A_WHILE);
+                page.evaluate(PAUSE, loaded ? MILLIS_AFTER_LOAD : MILLIS_AFTER_ACTION);
             }
             return true;
         } catch (PlaywrightException left) {

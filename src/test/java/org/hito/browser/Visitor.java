@@ -37,6 +37,8 @@ class Visitor implements AutoCloseable {
                         new Screen("es", ColorScheme.DARK, 390, true),
                         new Screen("en", ColorScheme.LIGHT, 1280, true)));
 
+        static final List<Screen> ALL = PAIRS.stream().flatMap(List::stream).toList();
+
         @Override
         public String toString() {
             return language + " " + theme.name().toLowerCase(Locale.ROOT) + " " + width;
@@ -79,9 +81,14 @@ class Visitor implements AutoCloseable {
 
     /** Somebody who came with a session, for tests that look at pages and not at the way to them. */
     static Visitor withSession(int port, Screen screen, String session) {
-        Visitor visitor = new Visitor(port, screen);
-        visitor.context.addCookies(List.of(new Cookie("SESSION", session).setUrl(visitor.base)));
-        return visitor;
+        return new Visitor(port, screen).useSession(session);
+    }
+
+    /** Changes the user. This is much faster than a new visitor, who needs a browser process and loads all assets again. */
+    Visitor useSession(String session) {
+        context.clearCookies();
+        context.addCookies(List.of(new Cookie("SESSION", session).setUrl(base)));
+        return this;
     }
 
     static Visitor signedIn(int port, Screen screen, String username) {
@@ -165,27 +172,24 @@ class Visitor implements AutoCloseable {
     }
 
     Visitor press(Locator what) {
-        what.first().click();
-        traffic.awaitRest();
+        traffic.perform(() -> what.first().click());
         return this;
     }
 
     /** The same with a finger. */
     Visitor tap(String selector) {
-        page.locator(selector).first().tap();
-        traffic.awaitRest();
+        traffic.perform(() -> page.locator(selector).first().tap());
         return this;
     }
 
     /** Chooses a file of that name, which the page keeps at once. */
     void choose(String field, String name, String text) {
-        page.locator(field).setInputFiles(new FilePayload(name, "text/plain", text.getBytes(StandardCharsets.UTF_8)));
-        traffic.awaitRest();
+        FilePayload file = new FilePayload(name, "text/plain", text.getBytes(StandardCharsets.UTF_8));
+        traffic.perform(() -> page.locator(field).setInputFiles(file));
     }
 
     Visitor key(String key) {
-        page.keyboard().press(key);
-        traffic.awaitRest();
+        traffic.perform(() -> page.keyboard().press(key));
         return this;
     }
 
