@@ -15,6 +15,7 @@ import java.util.Map;
 import javax.sql.DataSource;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,14 +29,14 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
 /**
- * What a page asks of the database does not grow with what lies there: neither the statements nor the blocks that they read. It is
- * measured where lists are full already, and again with three times as much.
+ * The statements of a page and the blocks that they read do not grow with the data. They are measured when the lists are already full,
+ * and again with twice the data, or three times in a thorough run.
  */
 @DemoTest
 class PagesOfAnySizeIT {
 
     private static final int FULL = 20;
-    private static final int MORE = 3;
+    private static final int MORE = Depth.of(2, 3);
 
     /** Three times the data may take an index one level deeper, and a list that was nearly full the rest of its rows. */
     private static final double BLOCKS = 1.4;
