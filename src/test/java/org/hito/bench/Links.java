@@ -40,15 +40,26 @@ public final class Links {
     private final Map<String, Integer> opened = new HashMap<>();
 
     private final List<String> first;
+    private final int readersOfKind;
 
     /** From the start pages on. */
     public Links() {
-        this(List.of("/", "/public"));
+        this(READERS_OF_KIND);
+    }
+
+    /** @param readersOfKind how many readers open each kind of page below the menu */
+    public Links(int readersOfKind) {
+        this(List.of("/", "/public"), readersOfKind);
     }
 
     /** @param first pages from which links are followed: of each kind the one is opened that lies nearest to them */
     public Links(List<String> first) {
+        this(first, READERS_OF_KIND);
+    }
+
+    private Links(List<String> first, int readersOfKind) {
         this.first = first;
+        this.readersOfKind = readersOfKind;
     }
 
     /** One page of each kind that the reader comes to, also as it stood some days ago. */
@@ -61,7 +72,7 @@ public final class Links {
             String kind = kind(path);
             if (APART.matcher(path).find()
                     || !kinds.add(kind)
-                    || kind.lastIndexOf('/') > 0 && opened.getOrDefault(kind, 0) >= READERS_OF_KIND) {
+                    || kind.lastIndexOf('/') > 0 && opened.getOrDefault(kind, 0) >= readersOfKind) {
                 continue;
             }
             Optional<String> page = reader.page(path);

@@ -2,31 +2,29 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Clock;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.audit.record.RecordTypes;
+import org.hito.command.Commands;
+import org.hito.journey.Crawler.Response;
+import org.hito.platform.web.AsOfPaths;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.testing.ValidatesResponses;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -34,47 +32,31 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 /**
- * Everything that can be read, read by everybody: each GET of the running application, for each thing of the demonstration,
- * in the name of each role, who share the initiatives among them. Whoever may not see something is told so;
- * nothing fails.
+ * Crawls the demonstration once, and checks what was recorded. Every role requests every GET route and follows the links that it is
+ * shown. A thorough run does so for several records of each kind.
  */
 @DemoTest
 @TestInstance(Lifecycle.PER_CLASS)
 @ValidatesResponses
 class EveryPageIT {
 
-    private static final List<String> READERS = List.of(
-            "admin",
-            "auditor",
-            "director",
-            "professional",
-            "secretary",
-            "chair",
-            "council1",
-            "council3",
-            "advisor1",
-            "firm");
+    private static final List<String> ROLES = List.of(
+            "admin", "auditor", "director", "professional", "secretary", "chair", "council1", "advisor1", "firm");
 
-    /** Of things that are alike each reader looks at one of so many. */
-    private static final int PARTS = 3;
+    /** Has the role of council1, but is recused from one vote. */
+    private static final List<String> MORE_USERS = Depth.of(List.of(), List.of("council3"));
 
-    /** Whole papers, each of which takes longer than a hundred pages: an auditor has all made, of the others one in so many has each. */
-    private static final Pattern PAPER = Pattern.compile(".*(\\.zip|\\.pdf|/report|ocel\\.json)");
+    private static final List<String> USERS =
+            Stream.concat(ROLES.stream(), MORE_USERS.stream()).toList();
 
-    private static final int WITHOUT_PAPER = 4;
+    private static final int RECORDS_OF_A_KIND = 3;
 
-    /** Entries, tasks and steps are many and alike: so many of each are looked at. */
-    private static final int EACH = 3;
+    /** What a page shows for a message key that has no text. */
+    private static final Pattern MISSING_TEXT = Pattern.compile("\\?\\?[\\w.-]+_e[sn]\\w*\\?\\?");
 
-    /** Links to pages of the application, without those that change only how a page is shown. */
-    private static final Pattern LINK = Pattern.compile("<a [^>]*href=\"(/[^\"#?]*)\"");
-
-    /** What a page shows instead of a text that nobody wrote. */
-    private static final Pattern UNSAID = Pattern.compile("\\?\\?[\\w.-]+_e[sn]\\w*\\?\\?");
-
-    private static final String ID = "[0-9a-f]{8}-[0-9a-f-]{27}|\\d+";
-
-    private final HttpClient http = HttpClient.newHttpClient();
+    private static final Pattern ABOUT_AN_INITIATIVE = Pattern.compile(
+            "/initiatives/[0-9a-f-]{36}(/(dossier|dossier\\.pdf|actors|funding|services|projects|council|history|diagram))?"
+                    + "|/api/initiatives/[0-9a-f-]{36}(/(dossier|dossier\\.pdf|actors|funding|history|processes))?");
 
     @LocalServerPort
     int port;
@@ -92,156 +74,209 @@ class EveryPageIT {
     @Autowired
     As as;
 
-    /**
-     * What one person was answered.
-     *
-     * @param links where the pages lead, each with a page that shows it
-     * @param unsaid keys that stand where a text should, each with its page
-     */
-    private record Reading(Map<String, Integer> answers, Map<String, String> links, Set<String> unsaid) {
+    @Autowired
+    Commands commands;
 
-        long pages() {
-            return answers.values().stream().filter(it -> it == 200).count();
+    @Autowired
+    AsOfPaths asOf;
+
+    @Autowired
+    Clock clock;
+
+    private final Map<String, Crawler> crawlers = new LinkedHashMap<>();
+    private final Set<String> missingTexts = new ConcurrentSkipListSet<>();
+    private Map<String, List<String>> routes;
+    private String markedInitiative;
+    private MarkedRecords marked;
+    private ConfidentialText confidential;
+    private RepeatedStatements repeated;
+    private CommandsInThePast past;
+
+    @BeforeAll
+    void crawl() throws Exception {
+        ApiClient client = new ApiClient(port, as);
+        markedInitiative =
+                jdbc.queryForObject("SELECT id::text FROM initiative WHERE name LIKE 'Energía%'", String.class);
+        marked = new MarkedRecords(client, jdbc, markedInitiative);
+        marked.create();
+        routes = new ReadablePaths(mappings, types, jdbc, client, RECORDS_OF_A_KIND, Map.of()).byRoute();
+        confidential = new ConfidentialText(
+                jdbc, markedInitiative, new ReadablePaths(mappings, types, jdbc, client, 1, marked.ids).all());
+        repeated = new RepeatedStatements(jdbc);
+        past = new CommandsInThePast(commands, asOf, clock.instant());
+        USERS.forEach(user -> crawlers.put(user, new Crawler(port, as, user, this::check)));
+
+        for (String user : RepeatedStatements.USERS) {
+            repeated.crawl(user, crawlers.get(user));
+        }
+        RouteCoverage coverage = new RouteCoverage(routes);
+        USERS.parallelStream().forEach(user -> crawlRoutes(user, coverage));
+    }
+
+    /** The particular paths come first, so that only the remaining routes need another request. */
+    private void crawlRoutes(String user, RouteCoverage coverage) {
+        Crawler crawler = crawlers.get(user);
+        int turn = USERS.indexOf(user);
+        if (ConfidentialText.OUTSIDERS.contains(user)) {
+            confidential.crawl(crawler);
+        }
+        if (user.equals("auditor") && Depth.isThorough()) {
+            coverage.requestAll(crawler);
+        }
+        crawler.visit("/");
+        crawler.followLinks();
+        // an auditor may read nearly everything, and a director may open most forms
+        if (user.equals("auditor") || user.equals("director")) {
+            coverage.openEveryKind(crawler, turn);
+        }
+        coverage.requestEveryRoute(crawler, turn);
+        crawler.followLinks();
+        if (CommandsInThePast.USERS.contains(user)) {
+            past.crawl(user, crawler, routes.values());
         }
     }
 
-    private Set<String> paths = Set.of();
-    private Map<String, Reading> readings = Map.of();
+    private void check(Response response) {
+        if (response.text().contains("??")) {
+            MISSING_TEXT
+                    .matcher(response.text())
+                    .results()
+                    .forEach(key -> missingTexts.add(key.group() + " on " + response.path()));
+        }
+        confidential.check(response);
+    }
 
-    @BeforeAll
-    void readEverything() {
-        paths = new ReadablePaths(mappings, types, jdbc, new ApiClient(port, as), EACH, Map.of()).all();
-        readings = READERS.parallelStream().collect(Collectors.toMap(it -> it, this::reading));
+    @Test
+    void everyRoleRequestsEveryRoute() {
+        crawlers.forEach((user, crawler) -> routes.forEach(
+                (route, paths) -> assertThat(paths).as(user + " " + route).anyMatch(it -> crawler.requestedKinds()
+                        .contains(ReadablePaths.kind(it)))));
     }
 
     @Test
     void nothingThatCanBeReadFails() {
-        assertThat(readings.entrySet().stream().flatMap(it -> it.getValue().answers().entrySet().stream()
-                        .filter(answer -> answer.getValue() >= 500)
-                        .map(answer -> it.getKey() + " " + answer)))
+        List<String> failures = new ArrayList<>();
+        crawlers.forEach((user, crawler) -> crawler.statuses().forEach((path, status) -> {
+            if (status >= 500) {
+                failures.add(user + " " + status + " " + path);
+            }
+        }));
+
+        assertThat(failures).isEmpty();
+        assertThat(opened("auditor"))
+                .isGreaterThan(crawlers.get("auditor").requestedKinds().size() / 2)
+                .isGreaterThan(opened("chair"));
+        assertThat(opened("director")).isGreaterThan(opened("admin"));
+    }
+
+    private int opened(String user) {
+        return crawlers.get(user).openedKinds().size();
+    }
+
+    @Test
+    void everyMessageKeyHasAText() {
+        assertThat(missingTexts).isEmpty();
+    }
+
+    @Test
+    void noPageLinksToWhatItsReaderMayNotOpen() {
+        assertThat(crawlers.values().stream().flatMap(it -> it.deadLinks().stream()))
                 .isEmpty();
-        Reading auditor = readings.get("auditor");
-        assertThat(auditor.pages()).isGreaterThan(auditor.answers().size() / 2);
-        // a director opens the pages of acts as well, an auditor none of them
-        assertThat(auditor.pages()).isGreaterThan(readings.get("chair").pages());
-        assertThat(readings.get("director").pages())
-                .isGreaterThan(readings.get("admin").pages());
-    }
-
-    @Test
-    void everyTextIsWritten() {
-        readings.forEach((person, it) -> assertThat(it.unsaid()).as(person).isEmpty());
-    }
-
-    @Test
-    void noPageLeadsWhereItsReaderMayNotGo() {
-        Queue<String> dead = new ConcurrentLinkedQueue<>();
-        readings.entrySet().parallelStream().forEach(it -> {
-            String session = as.session(it.getKey());
-            Map<String, Integer> known = it.getValue().answers();
-            // somebody of a firm has few ways to go
-            assertThat(it.getValue().links())
-                    .as(it.getKey())
-                    .hasSizeGreaterThan(it.getKey().equals("firm") ? 5 : 10);
-            it.getValue().links().forEach((link, from) -> {
-                int status = known.containsKey(link)
-                        ? known.get(link)
-                        : read(link, null, session).statusCode();
-                if (status >= 400) {
-                    dead.add(it.getKey() + " " + status + " " + link + " on " + from);
-                }
-            });
-        });
-
-        assertThat(dead).isEmpty();
-    }
-
-    private Reading reading(String person) {
-        String session = as.session(person);
-        String bearer = as.bearer(person);
-        Map<String, Integer> answers = new HashMap<>();
-        Map<String, String> links = new HashMap<>();
-        Set<String> unsaid = new TreeSet<>();
-        Map<String, Integer> alike = new HashMap<>();
-        for (String path : share(person)) {
-            HttpResponse<String> response = read(path, path.startsWith("/api/") ? bearer : null, session);
-            answers.put(path, response.statusCode());
-            UNSAID.matcher(response.body()).results().forEach(key -> unsaid.add(key.group() + " on " + path));
-            // a mail leads its receiver, who may be somebody else
-            if (response.statusCode() == 200 && !path.startsWith("/mails")) {
-                LINK.matcher(response.body()).results().map(it -> it.group(1)).forEach(link -> {
-                    if (alike.merge(link.replaceAll(ID, "*"), 1, Integer::sum) <= EACH) {
-                        links.putIfAbsent(link, path);
-                    }
-                });
-            }
-        }
-        return new Reading(answers, links, unsaid);
-    }
-
-    /**
-     * Everything, but of each page that there is for several things only a part of them: one reader begins with the first, the next with
-     * the second, and with another thing on another page. An auditor reads them all.
-     */
-    private List<String> share(String person) {
-        if (person.equals("auditor")) {
-            return List.copyOf(paths);
-        }
-        int reader = READERS.indexOf(person);
-        Map<String, List<String>> pages = paths.stream()
-                .collect(Collectors.groupingBy(it -> it.replaceAll(ID, "*"), TreeMap::new, Collectors.toList()));
-        List<String> share = new ArrayList<>();
-        int page = 0;
-        for (List<String> alike : pages.values()) {
-            int parts = PAPER.matcher(alike.get(0)).matches() ? WITHOUT_PAPER : Math.min(PARTS, alike.size());
-            for (int i = 0; i < alike.size(); i++) {
-                if ((i + reader + page) % parts == 0) {
-                    share.add(alike.get(i));
-                }
-            }
-            page++;
-        }
-        return share;
+        crawlers.forEach((user, crawler) ->
+                assertThat(crawler.linkCount()).as(user).isGreaterThan(user.equals("firm") ? 5 : 10));
     }
 
     @Test
     void anAuditorReadsEverythingAboutEveryInitiativeInBothLanguages() {
-        String session = as.session("auditor");
-        String bearer = as.bearer("auditor");
-        Map<String, Integer> inSpanish = readings.get("auditor").answers();
-        List<String> refused = new ArrayList<>();
-        for (String path : paths) {
-            boolean whole = path.matches(
-                            "/initiatives/[0-9a-f-]{36}(/(dossier|dossier\\.pdf|actors|funding|services|projects|council|history|diagram))?")
-                    || path.matches(
-                            "/api/initiatives/[0-9a-f-]{36}(/(dossier|dossier\\.pdf|actors|funding|history|processes))?");
-            if (whole) {
-                int inEnglish = read(path + "?lang=en", path.startsWith("/api/") ? bearer : null, session)
-                        .statusCode();
-                if (inEnglish != 200 || inSpanish.get(path) != 200) {
-                    refused.add(path + " " + inSpanish.get(path) + " " + inEnglish);
-                }
-            }
-        }
+        Crawler auditor = crawlers.get("auditor");
+        List<String> paths = routes.values().stream()
+                .flatMap(it -> Depth.sample(it, 2).stream())
+                .filter(ABOUT_AN_INITIATIVE.asMatchPredicate())
+                .toList();
 
-        assertThat(refused).isEmpty();
+        assertThat(paths).isNotEmpty().allSatisfy(path -> {
+            assertThat(auditor.visit(path)).as(path).isEqualTo(200);
+            assertThat(auditor.visit(path + "?lang=en"))
+                    .as(path + " in English")
+                    .isEqualTo(200);
+        });
     }
 
-    private HttpResponse<String> read(String path, String bearer, String session) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-                .header("Accept", "text/html, */*");
-        if (bearer == null) {
-            request.header("Cookie", "SESSION=" + session);
-        } else {
-            request.header("Authorization", bearer);
+    @Test
+    void noPageRunsAStatementThreeTimes() {
+        assertThat(repeated.findings).isEmpty();
+        assertThat(repeated.unrecorded).isEmpty();
+        for (String user : RepeatedStatements.USERS) {
+            assertThat(repeated.linkedPagesByUser.get(user)).as(user).isGreaterThan(15);
         }
-        try {
-            return http.send(request.build(), BodyHandlers.ofString());
-        } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
+    }
+
+    /** Fewer statements than the director has initiatives. */
+    @ParameterizedTest
+    @ValueSource(strings = {"/cockpit", "/cockpit/council"})
+    void initiativesSideBySideAreReadTogether(String path) {
+        Response response = crawlers.get("director").getWithStatements(path);
+
+        assertThat(response.status()).isEqualTo(200);
+        assertThat(response.statements())
+                .filteredOn(it -> it.sql().contains("initiative_milestone"))
+                .isNotEmpty()
+                .hasSizeLessThan(5);
+    }
+
+    @Test
+    void pagesOfThePastOfferNoCommand() {
+        assertThat(past.findings).isEmpty();
+        for (String user : CommandsInThePast.USERS) {
+            assertThat(past.pagesByUser.get(user)).as(user).isGreaterThan(5);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"council1", "advisor1"})
+    void councilAndAdvisersFindNoConfidentialText(String user) {
+        assertThat(confidential.marksByPath(user)).isEmpty();
+    }
+
+    @Test
+    void anAdministratorFindsConfidentialTextOnlyInTheExportOfTheWholeCommunity() {
+        assertThat(confidential.marksByPath("admin")).containsOnlyKeys("/api/community/export.zip");
+    }
+
+    @Test
+    void anotherFirmFindsOnlyItsInvitationToTheEncounter() {
+        String encounter = MarkedRecords.MARK + "conveneencounter";
+        List<String> listed = List.of(encounter + "name", encounter + "place");
+        List<String> invitation =
+                List.of(encounter + "name", encounter + "place", encounter + "purpose", encounter + "agenda");
+
+        assertThat(confidential.marksByPath("firm")).isNotEmpty().allSatisfy((path, marks) -> assertThat(marks)
+                .as(path)
+                .hasSameElementsAs(path.startsWith("/firm/questions/") ? invitation : listed));
+    }
+
+    @Test
+    void theTeamFindsAllConfidentialText() {
+        Stream<String> found = Stream.of(
+                        "/initiatives/" + markedInitiative + "/history.json",
+                        "/api/anchors/" + marked.ids.get("anchors").get(0),
+                        "/api/actors/" + marked.ids.get("actors").get(0) + "/contacts")
+                .map(crawlers.get("director")::get)
+                .flatMap(it -> ConfidentialText.marks(it).stream());
+
+        assertThat(found).isNotEmpty().hasSameElementsAs(marked.marks);
+    }
+
+    @Test
+    void noMailToSomebodyOutsideTheTeamHasConfidentialText() {
+        assertThat(jdbc.queryForList(
+                        """
+                        SELECT p.username FROM notification_mail m JOIN person p ON p.id = m.person
+                        WHERE m::text LIKE ? AND p.id NOT IN (SELECT person FROM initiative_member WHERE initiative = ?::uuid)
+                        """,
+                        String.class,
+                        "%" + MarkedRecords.MARK + "%",
+                        markedInitiative))
+                .isEmpty();
     }
 }

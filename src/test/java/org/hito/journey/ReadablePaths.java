@@ -3,12 +3,16 @@ package org.hito.journey;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RecordTypes;
@@ -23,6 +27,10 @@ public final class ReadablePaths {
     /** In the place of a variable that this test knows nothing for: what is not there must not fail either. */
     private static final String UNKNOWN = new UUID(0, 0).toString();
 
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}-[0-9a-f-]{27}|\\d+");
+
+    private final Map<String, List<String>> idsByKind = new HashMap<>();
+    private final Map<String, JsonNode> processes = new HashMap<>();
     private final RequestMappingHandlerMapping mappings;
     private final RecordTypes types;
     private final JdbcTemplate jdbc;
@@ -49,18 +57,31 @@ public final class ReadablePaths {
         this.chosen = chosen;
     }
 
-    /** Every GET with every known thing in the place of its variables. */
+    /** The path without its ids and numbers. Paths of one kind show the same page for different records. */
+    public static String kind(String path) {
+        return ID.matcher(path).replaceAll("*");
+    }
+
+    /** The paths of all routes. */
     public Set<String> all() {
         Set<String> paths = new TreeSet<>();
+        byRoute().values().forEach(paths::addAll);
+        return paths;
+    }
+
+    /** The paths by route pattern. A route is left out if the database has no record for it. */
+    public SortedMap<String, List<String>> byRoute() {
+        SortedMap<String, List<String>> routes = new TreeMap<>();
         mappings.getHandlerMethods().keySet().stream()
                 .filter(it -> it.getMethodsCondition().getMethods().contains(RequestMethod.GET))
                 .flatMap(it -> it.getPatternValues().stream())
                 .filter(it -> !it.startsWith("/v3/") && !it.startsWith("/swagger"))
-                // papers that programs are given too, by the same class
+                // the API serves these documents with the same class
                 .filter(it -> !it.matches("/(?!api/).*(evidence\\.zip|proof\\.zip|dossier\\.pdf)"))
-                .forEach(it -> paths.addAll(filled(it)));
-        assertThat(paths).hasSizeGreaterThan(200);
-        return paths;
+                .forEach(it -> routes.computeIfAbsent(it, this::filled));
+        routes.values().removeIf(List::isEmpty);
+        assertThat(routes).hasSizeGreaterThan(200);
+        return routes;
     }
 
     private List<String> filled(String pattern) {
@@ -98,9 +119,10 @@ public final class ReadablePaths {
     }
 
     private List<String> things(String kind) {
-        if (chosen.containsKey(kind)) {
-            return chosen.get(kind);
-        }
+        return chosen.containsKey(kind) ? chosen.get(kind) : idsByKind.computeIfAbsent(kind, this::load);
+    }
+
+    private List<String> load(String kind) {
         return switch (kind) {
             case "initiatives" -> initiatives();
             case "tasks" -> ids("SELECT id FROM inbox_task ORDER BY state DESC, id");
@@ -146,9 +168,10 @@ public final class ReadablePaths {
         List<String> paths = new ArrayList<>();
         Set<String> models = new HashSet<>();
         walk(
-                client.get("auditor", "/api/initiatives/" + initiative + "/processes")
-                        .must(200)
-                        .body(),
+                processes.computeIfAbsent(
+                        initiative, it -> client.get("auditor", "/api/initiatives/" + it + "/processes")
+                                .must(200)
+                                .body()),
                 node -> {
                     if (!models.add(node.path("definition").asString())) {
                         return;

@@ -1,8 +1,14 @@
 package org.hito.testing;
 
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletRequest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import net.ttddyy.dsproxy.ExecutionInfo;
@@ -13,11 +19,21 @@ import net.ttddyy.dsproxy.support.ProxyDataSourceBuilder;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.test.context.TestConfiguration;
+import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.Ordered;
 
-/** What is asked of the database by one piece of work, as long as it stays in its thread; requests of {@code MockMvc} do. */
+/**
+ * Records the SQL statements that one thread runs. Use {@link #of} for direct calls and {@code MockMvc}, and {@link #HEADER} for
+ * requests to the real server.
+ */
 @TestConfiguration(proxyBeanMethods = false)
 public class Statements {
+
+    /** The server records the statements of a request with this header. Its value is a unique id for {@link #ofRequest}. */
+    public static final String HEADER = "X-Test-Statements";
+
+    private static final Map<String, CompletableFuture<List<Statement>>> REQUESTS = new ConcurrentHashMap<>();
 
     private static final ThreadLocal<@Nullable List<Statement>> HEARD = new ThreadLocal<>();
 
@@ -38,6 +54,40 @@ public class Statements {
             HEARD.remove();
         }
         return heard;
+    }
+
+    /** Waits until the server has finished the request, which can be after the client has the response. */
+    public static List<Statement> ofRequest(String id) {
+        try {
+            return recording(id).orTimeout(1, TimeUnit.MINUTES).join();
+        } finally {
+            REQUESTS.remove(id);
+        }
+    }
+
+    private static CompletableFuture<List<Statement>> recording(String id) {
+        return REQUESTS.computeIfAbsent(id, it -> new CompletableFuture<>());
+    }
+
+    @Bean
+    static FilterRegistrationBean<Filter> statementRecorder() {
+        FilterRegistrationBean<Filter> registration = new FilterRegistrationBean<>((request, response, chain) -> {
+            String id = ((HttpServletRequest) request).getHeader(HEADER);
+            if (id == null) {
+                chain.doFilter(request, response);
+                return;
+            }
+            List<Statement> statements = new ArrayList<>();
+            HEARD.set(statements);
+            try {
+                chain.doFilter(request, response);
+            } finally {
+                HEARD.remove();
+                recording(id).complete(statements);
+            }
+        });
+        registration.setOrder(Ordered.HIGHEST_PRECEDENCE);
+        return registration;
     }
 
     @Bean
