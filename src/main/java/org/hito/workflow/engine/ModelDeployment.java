@@ -79,8 +79,8 @@ public class ModelDeployment implements SmartLifecycle {
     void start(String setting, SortedMap<String, byte[]> shipped) {
         transaction.executeWithoutResult(status -> {
             deployments.lock();
+            sealed.sealEarlier();
             deploy(new RegionModels(shipped, region.choose(setting)).together());
-            sealed.seal();
             events.publishEvent(new ModelsDeployed());
         });
     }
@@ -96,7 +96,6 @@ public class ModelDeployment implements SmartLifecycle {
             LOG.warn("The engine rejected a release", rejected);
             throw new StateMoved("problem.model-release-engine", String.valueOf(rejected.getMessage()));
         }
-        sealed.seal();
         events.publishEvent(new ModelsDeployed());
     }
 
@@ -113,10 +112,11 @@ public class ModelDeployment implements SmartLifecycle {
         DeploymentBuilder deployment = repository.createDeployment().name(NAME).source(hash);
         models.forEach((name, content) -> deployment.addInputStream(name, new ByteArrayInputStream(content)));
         transaction.executeWithoutResult(status -> {
-            deployment.deploy();
+            String id = deployment.deploy().getId();
             trail.record(TrailEntry.of(AuditStream.SYSTEM, "model.deployed")
                     .with("count", models.size())
                     .with("sha256", hash));
+            sealed.seal(id);
         });
         LOG.info("Deployed {} models and forms", models.size());
     }

@@ -94,8 +94,13 @@ class SealedModels implements RecordDeclaration {
     /** What the trail says of versions, and of which deployments. */
     private record Sealed(Map<String, Told> models, List<String> deployments) {}
 
-    /** Seals whatever was deployed and is still what it was then. */
-    void seal() {
+    /** Seals a deployment of the running transaction, whose audit entry cannot be read before the commit. */
+    void seal(String deployment) {
+        seal(deployment, standing(null).getOrDefault(deployment, Map.of()));
+    }
+
+    /** Seals the deployments that an earlier version left unsealed, if they still match their audit entries. */
+    void sealEarlier() {
         transaction.executeWithoutResult(status -> {
             Map<String, Told> together = together();
             List<Whole> whole = whole(sealed(null).deployments).stream()

@@ -10,6 +10,7 @@ import org.hito.platform.startup.StartupRefused;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 
 @HitoTest
 class ModelDeploymentTest {
@@ -19,6 +20,27 @@ class ModelDeploymentTest {
 
     @Autowired
     RepositoryService repository;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    @Autowired
+    SealedModels sealed;
+
+    @Test
+    void theFirstStartSealsItsDeploymentOnce() {
+        var seals = jdbc.sql(
+                """
+                        SELECT v.data::json ->> 'deployment' FROM audit_entry e JOIN audit_value v USING (stream, seq)
+                        WHERE e.event = 'model.sealed'
+                        """);
+        String deployed = repository.createDeploymentQuery().singleResult().getId();
+        assertThat(seals.query(String.class).list()).containsExactly(deployed);
+
+        sealed.sealEarlier();
+
+        assertThat(seals.query(String.class).list()).containsExactly(deployed);
+    }
 
     @Test
     void anUnchangedStartDeploysNothing() throws Exception {
