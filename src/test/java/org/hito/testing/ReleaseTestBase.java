@@ -11,16 +11,13 @@ import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.MovableClock;
 import org.hito.workflow.engine.ShippedModels;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/**
- * The base of all tests that activate a release. They share one server and one database, without demonstration data.
- * The standard release is active before each test. Annotations that change the Spring context would start another one.
- */
+/** The base of all tests that activate a release. The standard release is active before each test. */
 @HitoTest
 public abstract class ReleaseTestBase {
 
@@ -48,7 +45,7 @@ public abstract class ReleaseTestBase {
     @Autowired
     private TransactionTemplate transaction;
 
-    @AfterEach
+    @BeforeEach
     protected void restoreStandardRelease() {
         if (!releases.active().isStandard()) {
             activate(Map.of());
