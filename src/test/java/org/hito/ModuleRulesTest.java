@@ -1,23 +1,77 @@
 package org.hito;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noFields;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import org.hito.testing.MainClasses;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.modulith.core.ApplicationModules;
 
 /** Which modules a module may use, and where Camunda types may appear. */
+@TestInstance(Lifecycle.PER_CLASS)
 class ModuleRulesTest {
 
-    private static final JavaClasses CLASSES = new ClassFileImporter()
-            .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("org.hito");
+    private final JavaClasses classes = MainClasses.read();
 
     @Test
     void modulesUseOnlyWhatTheyDeclare() {
+        DeclaredDependencies declared = new DeclaredDependencies();
+
+        assertThat(classes.stream()
+                        .flatMap(it -> it.getDirectDependenciesFromSelf().stream())
+                        .filter(it -> !declared.allow(it))
+                        .map(Dependency::getDescription))
+                .as(
+                        "Declare the dependency in the module's package-info.java, and use only its root package or a @NamedInterface")
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "statement.funder, audit, true",
+        "statement.funder, audit.record, true",
+        "statement.funder, assurance.proof, true",
+        "statement.funder, platform.web, true",
+        "statement.funder, assurance, false",
+        "statement.funder, assurance.finding, false",
+        "statement.funder, identity.provider.web, false",
+        "platform, audit, false"
+    })
+    void anUndeclaredOrInternalPackageIsForbidden(String from, String to, boolean allowed) {
+        assertThat(DeclaredDependencies.allow("org.hito." + from, "org.hito." + to))
+                .isEqualTo(allowed);
+    }
+
+    /** Spring Modulith's own check of the same rules takes minutes on this many classes. */
+    @Test
+    @EnabledIf("org.hito.testing.Depth#isThorough")
+    void springModulithAgrees() {
         ApplicationModules.of(HitoApplication.class).verify();
+    }
+
+    @Test
+    void modulesAreFreeOfCycles() {
+        slices().matching("org.hito.(*)..").should().beFreeOfCycles().check(classes);
+    }
+
+    @Test
+    void packagesAreFreeOfCycles() {
+        slices().assignedFrom(new FeaturePackages()).should().beFreeOfCycles().check(classes);
+    }
+
+    @Test
+    void noFieldIsInjected() {
+        noFields().should().beAnnotatedWith(Autowired.class).check(classes);
     }
 
     @Test
@@ -28,7 +82,7 @@ class ModuleRulesTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAPackage("org.camunda.bpm..")
-                .check(CLASSES);
+                .check(classes);
     }
 
     @Test
@@ -39,7 +93,7 @@ class ModuleRulesTest {
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("org.springframework.web..", "org.springframework.jdbc..", "org.camunda.bpm..")
-                .check(CLASSES);
+                .check(classes);
     }
 
     @Test
@@ -53,6 +107,6 @@ class ModuleRulesTest {
                 .callMethod(java.time.LocalDate.class, "now")
                 .orShould()
                 .callMethod(System.class, "currentTimeMillis")
-                .check(CLASSES);
+                .check(classes);
     }
 }

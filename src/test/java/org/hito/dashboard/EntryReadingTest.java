@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMethodCall;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,6 +21,7 @@ import org.hito.audit.TrailEntry;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.Actor;
 import org.hito.testing.HitoTest;
+import org.hito.testing.MainClasses;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -92,9 +91,7 @@ class EntryReadingTest {
     void every_constant_that_entries_hold_has_words() {
         Set<String> unsaid = new TreeSet<>();
         Set<Class<?>> seen = new HashSet<>();
-        for (JavaClass writing : new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages("org.hito")) {
+        for (JavaClass writing : MainClasses.read()) {
             if (calls(writing, "with").noneMatch(it -> it.isEquivalentTo(TrailEntry.class))) {
                 continue;
             }

@@ -1,0 +1,69 @@
+package org.hito;
+
+import com.tngtech.archunit.core.domain.Dependency;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.modulith.ApplicationModule;
+import org.springframework.modulith.NamedInterface;
+import org.springframework.util.ClassUtils;
+
+/** Reads Spring Modulith's annotations, to decide whether one package may use another. */
+final class DeclaredDependencies {
+
+    private static final String ROOT = "org.hito.";
+
+    private final Map<List<String>, Boolean> verdicts = new HashMap<>();
+
+    boolean allow(Dependency dependency) {
+        String from = dependency.getOriginClass().getPackageName();
+        String to = dependency.getTargetClass().getBaseComponentType().getPackageName();
+        return verdicts.computeIfAbsent(List.of(from, to), it -> allow(from, to));
+    }
+
+    static boolean allow(String fromPackage, String toPackage) {
+        if (!fromPackage.startsWith(ROOT) || !toPackage.startsWith(ROOT)) {
+            return true;
+        }
+        String from = module(fromPackage);
+        String to = module(toPackage);
+        if (from.equals(to)) {
+            return true;
+        }
+        List<String> allowed = Arrays.stream(declaration(from).allowedDependencies())
+                .map(it -> it.replace(" ", ""))
+                .toList();
+        if (toPackage.equals(ROOT + to) || declaration(to).type() == ApplicationModule.Type.OPEN) {
+            return allowed.contains(to);
+        }
+        return interfaceNames(toPackage).stream()
+                .anyMatch(name -> allowed.contains(to + "::" + name) || allowed.contains(to + "::*"));
+    }
+
+    private static String module(String packageName) {
+        return packageName.split("\\.")[2];
+    }
+
+    private static ApplicationModule declaration(String module) {
+        return packageInfo(ROOT + module).getAnnotation(ApplicationModule.class);
+    }
+
+    /** Empty for a package that is internal to its module. */
+    private static List<String> interfaceNames(String packageName) {
+        NamedInterface named = ClassUtils.isPresent(packageName + ".package-info", null)
+                ? AnnotatedElementUtils.getMergedAnnotation(packageInfo(packageName), NamedInterface.class)
+                : null;
+        if (named == null) {
+            return List.of();
+        }
+        return named.name().length > 0
+                ? List.of(named.name())
+                : List.of(packageName.substring(packageName.lastIndexOf('.') + 1));
+    }
+
+    private static Class<?> packageInfo(String packageName) {
+        return ClassUtils.resolveClassName(packageName + ".package-info", null);
+    }
+}
