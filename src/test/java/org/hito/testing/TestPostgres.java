@@ -132,7 +132,7 @@ public final class TestPostgres {
     }
 
     private void create(String name, String template) throws SQLException {
-        execute("CREATE DATABASE " + name + " TEMPLATE " + template + " OWNER " + server.owner());
+        execute("CREATE DATABASE " + name + " TEMPLATE " + template + " STRATEGY FILE_COPY OWNER " + server.owner());
     }
 
     private void drop(String name) throws SQLException {
