@@ -76,6 +76,19 @@ class FormatElevenIT extends ReleasedData {
         return true;
     }
 
+    @Override
+    void completeExternalTasks() {
+        String engine = "/api/engine/external-task/";
+        Map<String, Object> topic = Map.of("topicName", "erp-cost-centre", "lockDuration", 60_000);
+        Map<String, Object> fetch = Map.of("workerId", "erp", "maxTasks", 10, "topics", List.of(topic));
+        JsonNode tasks =
+                client.post("worker", engine + "fetchAndLock", fetch).must(200).body();
+        for (JsonNode task : tasks) {
+            client.post("worker", engine + task.path("id").asString() + "/complete", Map.of("workerId", "erp"))
+                    .must(204);
+        }
+    }
+
     @Test
     void theRecordsMatchTheAuditLog() {
         assertThat(get("auditor", "/api/audit/records")).isEmpty();
@@ -118,7 +131,14 @@ class FormatElevenIT extends ReleasedData {
 
         client.post("admin", path + "/resume", Map.of()).must(200);
         String initiative = player.register("Después de actualizar");
-        dispatchWebhooks();
+        // Each dispatch reads one batch of the events that other tests have caused.
+        for (int batch = 0;
+                batch < 50
+                        && receiver.requests().stream()
+                                .noneMatch(it -> it.body().contains(initiative));
+                batch++) {
+            dispatchWebhooks();
+        }
 
         List<WebhookReceiver.Request> received =
                 receiver.requests().stream().skip(earlier).toList();

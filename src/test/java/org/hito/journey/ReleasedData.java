@@ -120,6 +120,9 @@ abstract class ReleasedData {
         return false;
     }
 
+    /** Acts as the worker, if the models in the data have external tasks. */
+    void completeExternalTasks() {}
+
     /** Runs what needs the data as the release left them. */
     @BeforeAll
     void inspectTheUntouchedDataAndReplayRequests() {
@@ -326,10 +329,10 @@ abstract class ReleasedData {
         assertThat(milestone(id, phase)).isNotEqualTo("APPROVED");
         boolean finish = Depth.isThorough() || name.equals("Moda Infantil");
 
-        people.work(
-                id,
-                it -> !it.path("project").isObject(),
-                () -> !finish || milestone(id, phase).startsWith("APPROVED"));
+        people.work(id, it -> !it.path("project").isObject(), () -> {
+            completeExternalTasks();
+            return !finish || milestone(id, phase).startsWith("APPROVED");
+        });
     }
 
     @ParameterizedTest
