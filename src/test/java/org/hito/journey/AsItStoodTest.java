@@ -14,6 +14,7 @@ import org.hito.journey.ApiClient.Answer;
 import org.hito.platform.MovableClock;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -26,7 +27,7 @@ import tools.jackson.databind.node.IntNode;
 @DemoTest
 class AsItStoodTest {
 
-    private static final int DAYS = 20;
+    private static final int DAYS = Depth.of(6, 20);
     private static final Pattern OF_ONE = Pattern.compile("/api/(initiatives|projects)/\\{id}[^{]*");
 
     /** Files, and what is worked out over everything. */

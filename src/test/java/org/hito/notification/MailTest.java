@@ -12,6 +12,6 @@ import org.springframework.context.annotation.Import;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
-@HitoTest
+@HitoTest(properties = "hito.mail.public-url=http://localhost:8080")
 @Import(Mailbox.class)
 public @interface MailTest {}
