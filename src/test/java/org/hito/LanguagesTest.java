@@ -22,6 +22,7 @@ import org.attoparser.ParseException;
 import org.attoparser.config.ParseConfiguration;
 import org.attoparser.simple.AbstractSimpleMarkupHandler;
 import org.attoparser.simple.SimplifierMarkupHandler;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,6 +38,13 @@ class LanguagesTest {
     private static final List<String> REPLACES_BODY =
             List.of("th:text", "th:utext", "th:replace", "th:insert", "th:remove");
     private static final Pattern MESSAGE = Pattern.compile("#\\{([a-zA-Z][A-Za-z0-9_.-]*)[}(]");
+
+    private static final Set<String> SPANISH_KEYS = new TreeSet<>();
+
+    @BeforeAll
+    static void readKeys() throws IOException {
+        spanishTexts().forEach(it -> SPANISH_KEYS.addAll(keys(it)));
+    }
 
     static Stream<Path> spanishTexts() throws IOException {
         return files(I18N, ".properties").filter(it -> !it.toString().endsWith("_en.properties"));
@@ -78,12 +86,10 @@ class LanguagesTest {
     @ParameterizedTest
     @MethodSource("templates")
     void everyMessageOfATemplateExists(Path template) throws IOException {
-        Set<String> known = new TreeSet<>();
-        spanishTexts().forEach(it -> known.addAll(keys(it)));
         Matcher used = MESSAGE.matcher(Files.readString(template));
         Set<String> missing = new TreeSet<>();
         while (used.find()) {
-            if (!known.contains(used.group(1))) {
+            if (!SPANISH_KEYS.contains(used.group(1))) {
                 missing.add(used.group(1));
             }
         }

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.boot.test.web.server.LocalServerPort;
-import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -59,9 +58,6 @@ class SessionOfTenInBrowserIT {
     MovableClock clock;
 
     @Autowired
-    JdbcTemplate jdbc;
-
-    @Autowired
     AutowireCapableBeanFactory beans;
 
     private final Map<UUID, Visitor> phones = new HashMap<>();
@@ -75,8 +71,6 @@ class SessionOfTenInBrowserIT {
     void leave() {
         phones.values().forEach(Visitor::close);
         clock.release();
-        // else other tests would be offered this council for their initiatives, before that of the demonstration
-        jdbc.update("UPDATE council_body SET initiative = ? WHERE id = ?", council.initiative(), council.body());
     }
 
     @Test

@@ -54,9 +54,8 @@ import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.servlet.MockMvc;
 
 /**
- * What the database's owner changes behind the back of a whole community is named, and what nobody changed is quiet. On a
- * database of its own, which is spoiled afterwards. Scenarios that repeat a kind of change on another record, with more checks of the whole
- * database, run in the thorough build only.
+ * What the database's owner changes behind the back of a whole community is named, and what nobody changed is quiet.
+ * Scenarios that repeat a kind of change on another record, with more checks of the whole database, run in the thorough build only.
  */
 @DemoTest
 @TestMethodOrder(MethodName.class)

@@ -40,6 +40,7 @@ import org.hito.platform.Sha256;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskThings;
@@ -270,7 +271,8 @@ class ToldDemonstrationIT {
             assertThat(kinds)
                     .contains("minutes", "sessions", "contributions", "indicators", "people", "bodies", "years");
         }
-        paths.forEach((event, path) -> assertThat(Answer.of(mvc, 200, get(path).with(as.visitor(reader))))
+        Depth.sample(List.copyOf(paths.keySet()), 30).forEach(event -> assertThat(
+                        Answer.of(mvc, 200, get(paths.get(event)).with(as.visitor(reader))))
                 .as(event)
                 .isNotEmpty());
         if (person.equals("auditor")) {
@@ -441,7 +443,7 @@ class ToldDemonstrationIT {
         List<List<Told>> all = List.copyOf(events.values());
         int first = language.equals("es") ? 0 : 2;
         List<String> lost = actor.as(Actor.person(as.view("auditor").id()), () -> IntStream.range(0, all.size())
-                .filter(at -> at % 4 == first)
+                .filter(at -> at % Depth.of(24, 4) == first)
                 .mapToObj(all::get)
                 .map(it -> Collections.min(it, Comparator.comparing(one -> Sha256.hex(one.sentence())))
                         .sentence())

@@ -30,8 +30,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 
 /**
- * Pages, API reads and commands send no more SQL statements than their {@link Snapshot} allows. The test has its own database
- * and a fixed date, so the counts depend neither on other tests nor on the day. If you raise one, give the reason in the commit.
+ * Pages, API reads and commands send no more SQL statements than their {@link Snapshot} allows. The test has a fixed
+ * date, so the counts do not depend on the day. If you raise one, give the reason in the commit.
  */
 @HitoTest
 class RoundTripsIT {

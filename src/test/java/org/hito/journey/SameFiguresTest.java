@@ -19,9 +19,11 @@ import org.dhatim.fastexcel.reader.Row;
 import org.hito.dashboard.status.Level;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
+import org.hito.testing.Depth;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
@@ -54,8 +56,13 @@ class SameFiguresTest {
         client = new ApiClient(port, as);
     }
 
+    static List<String> readers() {
+        return Depth.of(
+                List.of("director", "advisor1"), List.of("director", "chair", "council3", "advisor1", "auditor"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"director", "chair", "council3", "advisor1", "auditor"})
+    @MethodSource("readers")
     void everyPlaceShowsTheSameStatusAndMoney(String reader) throws Exception {
         JsonNode portfolio = get(reader, "/api/portfolio").path("items");
         byte[] workbook = client.bytes(reader, "/api/portfolio/report?format=xlsx");

@@ -138,7 +138,7 @@ class ErasedAgainIT {
                         Stream.concat(Stream.of(command, named.toString()), named(database, data))
                                 .toArray(String[]::new))
                 .orElseThrow();
-        // 3: restored, with rows that tests have put into the shared database without audit entries
+        // 3: restored, with rows that the test has stored without audit entries
         assertThat(status).as(said.toString()).isIn(0, 3);
     }
 

@@ -17,14 +17,11 @@ import org.hito.testing.As;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.hito.testing.TestPostgres;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import org.springframework.scheduling.config.ScheduledTask;
-import org.springframework.scheduling.config.ScheduledTaskHolder;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
 
@@ -62,15 +59,6 @@ class PagesOfAnySizeIT {
 
     @Autowired
     As as;
-
-    @Autowired
-    ScheduledTaskHolder jobs;
-
-    /** The server counts every statement, so a periodic job would be charged to the page that is open. */
-    @BeforeEach
-    void stopPeriodicJobs() {
-        jobs.getScheduledTasks().forEach(ScheduledTask::cancel);
-    }
 
     /**
      * @param blocks of 8 kB that were read for it, from memory or not, by statement

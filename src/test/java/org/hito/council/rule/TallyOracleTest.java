@@ -13,6 +13,7 @@ import org.hito.council.rule.RuleOracle.Amount;
 import org.hito.council.rule.RuleOracle.Body;
 import org.hito.council.rule.RuleOracle.Result;
 import org.hito.council.rule.RuleOracle.Text;
+import org.hito.testing.Depth;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,8 +71,8 @@ class TallyOracleTest {
 
     @ParameterizedTest
     @MethodSource("kinds")
-    void every_body_of_up_to_nine_seats_counts_as_the_rule_says(Text text) {
-        for (int seats = 0; seats <= 9; seats++) {
+    void every_small_body_counts_as_the_rule_says(Text text) {
+        for (int seats = 0; seats <= Depth.of(6, 9); seats++) {
             Rolls.every(seats, WRITTEN, body -> compare(text, body));
             // where nobody attends without voting it is the body of a written vote once more
             Rolls.every(seats, IN_SESSION, body -> {
@@ -98,7 +99,7 @@ class TallyOracleTest {
                                     minimum,
                                     maximum,
                                     rest >= 9);
-                            Rolls.every(3, IN_SESSION, body -> compare(text, body));
+                            Rolls.every(Depth.of(2, 3), IN_SESSION, body -> compare(text, body));
                         }
                     }
                 }
@@ -159,7 +160,7 @@ class TallyOracleTest {
                 first.noticeDays(),
                 first.shortNotice(),
                 first.conditionsBy());
-        for (int seats = 0; seats <= 7; seats++) {
+        for (int seats = 0; seats <= Depth.of(5, 7); seats++) {
             Rolls.every(seats, IN_SESSION, body -> compare(text, body, rule, new Call(!text.byAll(), true)));
         }
     }
@@ -173,9 +174,9 @@ class TallyOracleTest {
     }
 
     @Test
-    void a_hundred_thousand_larger_bodies_count_as_the_rule_says() {
+    void random_larger_bodies_count_as_the_rule_says() {
         Random random = new Random(20_270_312);
-        for (int round = 0; round < 100_000; round++) {
+        for (int round = 0; round < Depth.of(10_000, 100_000); round++) {
             compare(Rolls.someRule(random), Rolls.some(random, 10 + random.nextInt(41), 1 + random.nextInt(4)));
         }
     }
@@ -183,7 +184,7 @@ class TallyOracleTest {
     @Test
     void the_moment_of_closing_and_what_it_resolves_do_not_depend_on_the_order_of_arrival() {
         Random random = new Random(41);
-        for (int round = 0; round < 2_000; round++) {
+        for (int round = 0; round < Depth.of(300, 2_000); round++) {
             CouncilRule rule = Rolls.rule(Rolls.someRule(random));
             List<SeatStanding> last = Rolls.roll(Rolls.some(random, 1 + random.nextInt(20), 4));
             Outcome resolved = null;

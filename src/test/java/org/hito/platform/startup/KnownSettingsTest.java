@@ -79,7 +79,11 @@ class KnownSettingsTest {
                 Stream.concat(Files.walk(Path.of("src/main/java")), Files.walk(Path.of("src/main/resources")))) {
             for (Path file : files.filter(it -> it.toString().matches(".*\\.(java|yaml|html)"))
                     .toList()) {
-                READ.matcher(Files.readString(file)).results().forEach(it -> names.add(it.group(1)));
+                String text = Files.readString(file);
+                // The pattern is slow, and few files can match it.
+                if (text.contains("\"hito.") || text.contains("${hito.")) {
+                    READ.matcher(text).results().forEach(it -> names.add(it.group(1)));
+                }
             }
         }
         names.removeIf(OTHER.asMatchPredicate());
