@@ -798,7 +798,6 @@
                   <finalName>hito-${project.version}</finalName>
                   <appendAssemblyId>false</appendAssemblyId>
                   <outputDirectory>${project.build.directory}/release</outputDirectory>
-                  <attach>false</attach>
                 </configuration>
               </execution>
             </executions>
@@ -812,7 +811,7 @@
                 <id>release</id>
                 <phase>package</phase>
                 <goals>
-                  <goal>files</goal>
+                  <goal>artifacts</goal>
                 </goals>
                 <configuration>
                   <algorithms>
@@ -820,14 +819,6 @@
                   </algorithms>
                   <appendFilename>true</appendFilename>
                   <csvSummary>false</csvSummary>
-                  <fileSets>
-                    <fileSet>
-                      <directory>${project.build.directory}/release</directory>
-                      <includes>
-                        <include>*.zip</include>
-                      </includes>
-                    </fileSet>
-                  </fileSets>
                 </configuration>
               </execution>
             </executions>
