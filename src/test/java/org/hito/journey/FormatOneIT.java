@@ -89,7 +89,7 @@ class FormatOneIT extends ReleasedData {
                 assertThat(year.path("status").asString()).isEqualTo("PLANNING");
             });
         });
-        assertThat(Depth.sample(operating, 1)).allSatisfy(id -> {
+        assertThat(Depth.sample(operating, 1)).isNotEmpty().allSatisfy(id -> {
             people.work(
                     id,
                     it -> !it.path("project").isObject(),

@@ -82,6 +82,7 @@ class InitiativeStatusIT {
         assertThat(seen.values().stream().flatMap(Set::stream)).contains(NONE, ON, OFF);
         if (LIVES >= LIVES_FOR_ALL_LEVELS) {
             assertThat(seen)
+                    .isNotEmpty()
                     .allSatisfy((name, levels) -> assertThat(levels).as(name).contains(NONE, ON, OFF));
             assertThat(seen.get("overall")).contains(RISK);
         }
