@@ -54,7 +54,8 @@ class SealedModels implements RecordDeclaration {
               UNION ALL SELECT key_, version_, deployment_id_, resource_name_ FROM act_re_camformdef) d
             JOIN act_re_deployment p ON p.id_ = d.deployment_id_ AND p.name_ = :name
             LEFT JOIN act_ge_bytearray b ON b.deployment_id_ = d.deployment_id_ AND b.name_ = d.resource_name_
-            WHERE CAST(:key AS text) IS NULL OR d.key_ = :key
+            WHERE (CAST(:key AS text) IS NULL OR d.key_ = :key)
+              AND (CAST(:deployment AS text) IS NULL OR d.deployment_id_ = :deployment)
             """;
 
     /** By the rule of {@link ModelDeployment}. */
@@ -96,28 +97,21 @@ class SealedModels implements RecordDeclaration {
 
     /** Seals a deployment of the running transaction, whose audit entry cannot be read before the commit. */
     void seal(String deployment) {
-        seal(deployment, standing(null).getOrDefault(deployment, Map.of()));
+        Map<String, String> models = standing(null, deployment).getOrDefault(deployment, Map.of());
+        trail.record(TrailEntry.of(AuditStream.MODELS, SEALED)
+                .with("count", models.size())
+                .with(DEPLOYMENT, deployment)
+                .with(MODELS, models));
     }
 
     /** Seals the deployments that an earlier version left unsealed, if they still match their audit entries. */
     void sealEarlier() {
         transaction.executeWithoutResult(status -> {
             Map<String, Told> together = together();
-            List<Whole> whole = whole(sealed(null).deployments).stream()
+            whole(sealed(null).deployments).stream()
                     .filter(it -> it.sha256 != null && together.containsKey(it.sha256))
-                    .toList();
-            if (!whole.isEmpty()) {
-                Map<String, Map<String, String>> models = standing(null);
-                whole.forEach(it -> seal(it.deployment, models.getOrDefault(it.deployment, Map.of())));
-            }
+                    .forEach(it -> seal(it.deployment));
         });
-    }
-
-    private void seal(String deployment, Map<String, String> models) {
-        trail.record(TrailEntry.of(AuditStream.MODELS, SEALED)
-                .with("count", models.size())
-                .with(DEPLOYMENT, deployment)
-                .with(MODELS, models));
     }
 
     private List<Difference> others(@Nullable String page) {
@@ -133,7 +127,7 @@ class SealedModels implements RecordDeclaration {
         List<Difference> found = new ArrayList<>();
         Set<String> told = new HashSet<>();
         Map<String, String> standing = new LinkedHashMap<>();
-        standing(asked).values().forEach(standing::putAll);
+        standing(asked, null).values().forEach(standing::putAll);
         sealed.models.forEach((model, entry) -> {
             String now = standing.get(model);
             if (!entry.sha256.equals(now)) {
@@ -232,11 +226,12 @@ class SealedModels implements RecordDeclaration {
     }
 
     /** By deployment, SHA-256 by key and version; nothing where the file is gone. */
-    private Map<String, Map<String, String>> standing(@Nullable String asked) {
+    private Map<String, Map<String, String>> standing(@Nullable String asked, @Nullable String deployment) {
         Map<String, Map<String, String>> found = new HashMap<>();
         jdbc.sql(STANDING)
                 .param("name", ModelDeployment.NAME)
                 .param("key", asked == null ? null : asked.replaceFirst(":[^:]*$", ""))
+                .param(DEPLOYMENT, deployment)
                 .query(row -> {
                     found.computeIfAbsent(row.getString(DEPLOYMENT), it -> new HashMap<>())
                             .put(row.getString(MODEL), Objects.requireNonNullElse(row.getString(SHA256), ""));
