@@ -84,7 +84,7 @@ class AuditPayloadsIT {
                 .hasSizeLessThanOrEqualTo(SEASONAL_EVENTS);
     }
 
-    /** Leaves out what other tests have added since. */
+    /** Leaves out the entries that a later start adds. */
     private List<Entry> entriesOfTheDemonstration() {
         return jdbc.sql(
                         """

@@ -22,7 +22,6 @@ import org.hito.platform.web.Moments;
 import org.hito.testing.PdfUa;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.web.util.HtmlUtils;
 import tools.jackson.databind.JsonNode;
 
@@ -35,17 +34,9 @@ class CockpitTest extends ProjectJourney {
     @Autowired
     Moments moments;
 
-    @Autowired
-    JdbcTemplate jdbc;
-
     @Test
     void everythingThatWaitsNamesSomebodyAndEveryOpenMilestoneADay() {
-        // other tests leave initiatives that have ended, or that no process leads
-        Set<String> played =
-                new HashSet<>(jdbc.queryForList("SELECT id::text FROM initiative WHERE demo", String.class));
-        List<JsonNode> lines = portfolio("auditor").stream()
-                .filter(it -> played.contains(it.at("/initiative/id").asString()))
-                .toList();
+        List<JsonNode> lines = portfolio("auditor");
 
         assertThat(lines).as("all of the demonstration").hasSizeGreaterThanOrEqualTo(6);
         assertThat(lines).isNotEmpty().allSatisfy(line -> {

@@ -15,7 +15,7 @@ import org.springframework.util.FileSystemUtils;
 /** The database, data folder and in-memory state of a running application, to which it can be returned. */
 final class ApplicationSnapshot {
 
-    /** Caches that are slow to fill, and whose keys determine their values: no change in the database outdates them. */
+    /** Caches that are slow to fill and that no restore outdates. Their keys are languages, source texts or the engine's UUIDs. */
     private static final Set<String> PURE_CACHES = Set.of(
             "AllTexts.plain",
             "AllTexts.behind",
@@ -53,7 +53,7 @@ final class ApplicationSnapshot {
         replace(data, savedData);
     }
 
-    /** Keeps permissions and modification times, which Hito checks for its keys. */
+    /** Keeps file permissions, because key files are readable by their owner only. */
     private static void replace(Path target, Path source) throws IOException {
         FileSystemUtils.deleteRecursively(target);
         try (Stream<Path> files = Files.walk(Files.createDirectories(source))) {

@@ -3,6 +3,7 @@ package org.hito.testing;
 import java.util.stream.Stream;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.type.filter.AssignableTypeFilter;
+import org.springframework.core.type.filter.TypeFilter;
 import org.springframework.util.ClassUtils;
 
 /** Finds declarations on the class path, for tests that start no application. */
@@ -11,8 +12,12 @@ public final class Declared {
     private Declared() {}
 
     public static Stream<Class<?>> implementationsOf(Class<?> type) {
+        return matching(new AssignableTypeFilter(type));
+    }
+
+    static Stream<Class<?>> matching(TypeFilter filter) {
         var scanner = new ClassPathScanningCandidateComponentProvider(false);
-        scanner.addIncludeFilter(new AssignableTypeFilter(type));
+        scanner.addIncludeFilter(filter);
         return scanner.findCandidateComponents("org.hito").stream()
                 .map(it -> ClassUtils.resolveClassName(it.getBeanClassName(), null));
     }

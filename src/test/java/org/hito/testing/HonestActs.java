@@ -25,7 +25,7 @@ public abstract class HonestActs {
         this.kinds = Set.of(kinds);
     }
 
-    /** Other tests may have spoiled something on purpose. */
+    /** Another method of the same class may have tampered with a record on purpose. */
     @BeforeEach
     void rememberWhatDiffers() {
         differed = recordCheck.in(Set.of(), kinds);

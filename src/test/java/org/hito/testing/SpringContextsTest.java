@@ -8,12 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.notification.MailTest;
 import org.junit.jupiter.api.Test;
-import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.test.context.BootstrapUtils;
 import org.springframework.test.context.BootstrapWith;
 import org.springframework.test.context.MergedContextConfiguration;
-import org.springframework.util.ClassUtils;
 
 /** Spring starts one application for each distinct configuration, so a property, an import or a mock bean can add a start unnoticed. */
 class SpringContextsTest {
@@ -54,11 +52,8 @@ class SpringContextsTest {
     }
 
     private static Stream<Class<?>> springTests() {
-        var scanner = new ClassPathScanningCandidateComponentProvider(false);
-        scanner.addIncludeFilter(
-                (type, factory) -> type.getClassMetadata().getClassName().matches(".*(Test|IT)"));
-        return scanner.findCandidateComponents("org.hito").stream()
-                .<Class<?>>map(it -> ClassUtils.resolveClassName(it.getBeanClassName(), null))
+        return Declared.matching(
+                        (type, factory) -> type.getClassMetadata().getClassName().matches(".*(Test|IT)"))
                 .filter(it -> AnnotatedElementUtils.hasAnnotation(it, BootstrapWith.class));
     }
 }

@@ -374,7 +374,6 @@ class SecretBallotTest {
 
     /**
      * Rows of any table that hold one of the texts, in clear or as bytes; the owner of the database reads more than the application.
-     * All at once, for whatever other tests have left is read too.
      */
     private List<String> holding(List<String> texts) {
         String[] patterns = texts.stream()

@@ -317,7 +317,7 @@ class LiveTablesIT {
         assertThat(open(user, "/api/tables/" + path).getStatus()).isEqualTo(status);
     }
 
-    /** Rolls the change back after the checks, because other test classes share the data. */
+    /** Rolls the change back after the checks, because the tests of this class share the data. */
     private void withChange(String user, String sql, Executable checks) {
         bearers.computeIfAbsent(user, as::bearer);
         transaction.executeWithoutResult(status -> {
