@@ -52,8 +52,8 @@ class SpringContextsTest {
     }
 
     private static Stream<Class<?>> springTests() {
-        return Declared.matching(
-                        (type, factory) -> type.getClassMetadata().getClassName().matches(".*(Test|IT)"))
+        return Declared.matching((type, factory) ->
+                        type.getClassMetadata().getClassName().matches(".*(Test|IT)"))
                 .filter(it -> AnnotatedElementUtils.hasAnnotation(it, BootstrapWith.class));
     }
 }
