@@ -1,8 +1,12 @@
 package org.hito.demo;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.command.Target;
@@ -21,8 +25,11 @@ import org.hito.demo.DatedActs.Act;
 import org.hito.demo.Story.Council;
 import org.hito.demo.Story.SeatOf;
 import org.hito.demo.Story.StandIn;
+import org.hito.identity.community.DecideSettings;
+import org.hito.organisation.enrolment.RegionSetting;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
 
 /** Founds the bodies of the story, with who sits in them. */
@@ -36,18 +43,23 @@ class DemoBodies {
     private final Bodies bodies;
     private final AddBody addBody;
     private final Commands runner;
+    private final DecideSettings settings;
 
-    DemoBodies(DemoActs acts, Bodies bodies, AddBody addBody, Commands runner) {
+    DemoBodies(DemoActs acts, Bodies bodies, AddBody addBody, Commands runner, DecideSettings settings) {
         this.acts = acts;
         this.bodies = bodies;
         this.addBody = addBody;
         this.runner = runner;
+        this.settings = settings;
     }
 
     /** The promoter council, and who is to stand in for its members later. */
     Way council(Council told) {
         List<Act> all = new ArrayList<>();
-        all.add(new Act(ADMIN, told.founded(), () -> add(BodyKind.PROMOTER_COUNCIL, told, null)));
+        all.add(new Act(ADMIN, told.founded(), () -> {
+            setRegion();
+            add(BodyKind.PROMOTER_COUNCIL, told, null);
+        }));
         told.seats().forEach(it -> {
             StandIn substitute = it.substitute();
             if (substitute != null) {
@@ -55,6 +67,16 @@ class DemoBodies {
             }
         });
         return new DatedActs(acts, all);
+    }
+
+    private void setRegion() {
+        try {
+            settings.decide(Map.of(
+                    RegionSetting.NAME,
+                    new ClassPathResource("demo/region.txt").getContentAsString(StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     void found(BodyKind kind, Council told, UUID initiative) {
@@ -95,10 +117,6 @@ class DemoBodies {
 
     /** The promoter council of the community. */
     UUID council() {
-        return bodies.all().stream()
-                .filter(it -> it.kind() == BodyKind.PROMOTER_COUNCIL)
-                .findFirst()
-                .orElseThrow()
-                .id();
+        return bodies.communityCouncil().orElseThrow();
     }
 }

@@ -156,6 +156,10 @@ class Letters {
     }
 
     private Letter written(Page page, Foot foot, Locale language, @Nullable String calendar) {
+        String privacy = community
+                .controller()
+                .map(it -> text("privacy.mail", it.arguments()))
+                .orElse("");
         String html = templates.process(
                 "notification/mail",
                 new Context(
@@ -176,8 +180,10 @@ class Letters {
                                 "colour",
                                 community.onPaper().hex(),
                                 "foot",
-                                foot)));
-        return new Letter(oneLine(page.subject), plain(page, foot), html, calendar);
+                                foot,
+                                "privacy",
+                                privacy)));
+        return new Letter(oneLine(page.subject), plain(page, foot, privacy), html, calendar);
     }
 
     /** A file for each entry, as it stands last. */
@@ -192,7 +198,7 @@ class Letters {
                         .collect(Collectors.joining());
     }
 
-    private String plain(Page page, Foot foot) {
+    private String plain(Page page, Foot foot, String privacy) {
         List<String> lines = new ArrayList<>(List.of(page.greeting, ""));
         for (Part part : page.parts) {
             if (page.titled) {
@@ -218,6 +224,9 @@ class Letters {
         lines.add("-- ");
         lines.add(foot.text);
         lines.add(foot.path);
+        if (!privacy.isEmpty()) {
+            lines.addAll(List.of("", privacy));
+        }
         return String.join("\r\n", lines) + "\r\n";
     }
 

@@ -1,6 +1,7 @@
 package org.hito.platform;
 
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -85,6 +86,16 @@ public class CommunityProfile {
     /** Its colour, or that of Hito, as it can be read on white. */
     public Colour onPaper() {
         return colour().orElse(Colour.OF_HITO).onLight();
+    }
+
+    /** Empty until all of the controller's details are set. */
+    public Optional<DataController> controller() {
+        List<String> details = DataController.SETTINGS.stream()
+                .map(it -> decided(it).orElse(""))
+                .toList();
+        return details.contains("")
+                ? Optional.empty()
+                : Optional.of(new DataController(details.get(0), details.get(1), details.get(2), details.get(3)));
     }
 
     public ZoneId zone() {

@@ -95,6 +95,17 @@ class FormatElevenIT extends ReleasedData {
     }
 
     @Test
+    void theRegionIsAntioquiaAndTheAdministratorIsNotified() {
+        assertThat(get("admin", "/api/community").path("settings"))
+                .filteredOn(it -> it.path("name").asString().equals("REGION"))
+                .singleElement()
+                .satisfies(it -> assertThat(it.path("value").asString().lines())
+                        .hasSize(125)
+                        .contains("Medellín", "Itagüí"));
+        assertThat(get("admin", "/api/notices").toString()).contains("125 municipios de Antioquia");
+    }
+
+    @Test
     void aPersonalTokenStillAuthenticatesAndARevokedOneDoesNot() {
         assertThat(get("personal", "/api/me").path("username").asString()).isEqualTo("director");
         client.post("personal", "/api/inbox/views", Map.of("name", "Con el token anterior"))

@@ -24,8 +24,11 @@ public class ChangeCommunitySetting
                 SubjectLoader<String>,
                 Versioned<String> {
 
-    /** @param value one of the setting's choices, or a value of its kind */
-    public record SentSetting(@Nullable String value) {}
+    /**
+     * @param value one of the setting's choices, or a value of its kind
+     * @param grounds the reasons for the change, which the audit log records
+     */
+    public record SentSetting(@Nullable String value, @Nullable String grounds) {}
 
     private final DecideSettings decisions;
     private final SettingTable table;
@@ -61,6 +64,8 @@ public class ChangeCommunitySetting
 
     @Override
     public Community.Settled execute(String setting, SentSetting input, InputCheck check) {
-        return decisions.decide(setting, input.value);
+        String grounds = check.optionalGrounds(input.grounds);
+        check.validate();
+        return decisions.decide(setting, input.value, grounds);
     }
 }

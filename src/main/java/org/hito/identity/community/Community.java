@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
@@ -14,6 +15,8 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /** The settings of the community: administrators see and change them, auditors see them. */
@@ -26,17 +29,27 @@ public class Community {
     private final CommunitySettings settings;
     private final People people;
     private final History history;
+    private final MessageSource texts;
 
-    Community(List<CommunitySetting> all, CommunitySettings settings, People people, History history) {
+    Community(
+            List<CommunitySetting> all,
+            CommunitySettings settings,
+            People people,
+            History history,
+            MessageSource texts) {
         this.all = all;
         this.settings = settings;
         this.people = people;
         this.history = history;
+        this.texts = texts;
     }
 
     /**
      * @param configured what holds while nobody has decided here
-     * @param by who decided last, null while nobody has
+     * @param by who changed it last; null if nobody has, or if an upgrade stored the value
+     * @param section the heading under which the settings page shows it
+     * @param needsReasons whether the settings page asks for the reasons of a change
+     * @param note a warning about the current value
      */
     public record Settled(
             String name,
@@ -46,7 +59,10 @@ public class Community {
             CommunitySetting.Part part,
             List<CommunitySetting.SettingChoice> choices,
             @Nullable String by,
-            @Nullable Instant at) {}
+            @Nullable Instant at,
+            String section,
+            boolean needsReasons,
+            @Nullable String note) {}
 
     /** Somebody decided something, as the trail tells. */
     public record SettingDecided(Instant at, @Nullable String by, String setting, String before, String after) {}
@@ -54,6 +70,14 @@ public class Community {
     public List<Settled> settled() {
         reader();
         return all.stream().map(this::settled).toList();
+    }
+
+    /** The values that a setting no longer offers. */
+    public List<CommunitySetting.SettingChoice> formerChoices(String setting) {
+        return all.stream()
+                .filter(it -> it.name().equals(setting))
+                .flatMap(it -> it.formerChoices().stream())
+                .toList();
     }
 
     /** The last changes, newest first. */
@@ -89,10 +113,17 @@ public class Community {
                 setting.kind(),
                 setting.part(),
                 setting.choices(),
-                decided == null
-                        ? null
-                        : people.find(decided.by()).map(PersonView::displayName).orElse(null),
-                decided == null ? null : decided.at());
+                Optional.ofNullable(decided)
+                        .map(SettingTable.Decided::by)
+                        .flatMap(people::find)
+                        .map(PersonView::displayName)
+                        .orElse(null),
+                decided == null ? null : decided.at(),
+                setting.section(),
+                setting.needsReasons(),
+                setting.note()
+                        .map(it -> texts.getMessage(it, null, LocaleContextHolder.getLocale()))
+                        .orElse(null));
     }
 
     private static SettingDecided change(HistoryEntry entry, Map<UUID, PersonView> who) {

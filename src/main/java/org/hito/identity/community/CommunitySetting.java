@@ -1,8 +1,10 @@
 package org.hito.identity.community;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hito.platform.BadInput;
+import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,6 +53,31 @@ public interface CommunitySetting {
 
     default Part part() {
         return Part.PROJECTS;
+    }
+
+    /** The heading on the settings page, {@code community.part.<section>}. Parts are released, so a new heading is a section. */
+    default String section() {
+        return part().name();
+    }
+
+    /** Values that it has had but no longer offers, so that its history can name them. */
+    default List<SettingChoice> formerChoices() {
+        return List.of();
+    }
+
+    /** Whether the settings page asks for the reasons of a change. */
+    default boolean needsReasons() {
+        return false;
+    }
+
+    /** Whether the current value can be replaced now. */
+    default Permission changeable() {
+        return Permission.granted();
+    }
+
+    /** The message key of a warning about the current value. */
+    default Optional<String> note() {
+        return Optional.empty();
     }
 
     /** The one way in which it is kept, of the many in which people write it. @throws BadInput saying how to mend it */

@@ -23,6 +23,11 @@ public class CommunitySettings {
         return decided(setting).map(SettingTable.Decided::value).orElseGet(setting::configured);
     }
 
+    /** The stored value of a setting, without its default. */
+    public Optional<String> stored(String setting) {
+        return ReadOnce.read(new Asked(setting), () -> table.find(setting)).map(SettingTable.Decided::value);
+    }
+
     /** The same from memory, for what is asked at every step; another copy of Hito follows a decision within seconds. */
     public String held(CommunitySetting setting) {
         return profile.decided(setting.name()).orElseGet(setting::configured);

@@ -16,6 +16,7 @@ import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /** An administrator decides for the community; what was and what is stands in the trail. */
@@ -23,6 +24,8 @@ import org.springframework.transaction.annotation.Transactional;
 public class DecideSettings {
 
     public static final String CHANGED = "community.setting-changed";
+
+    private static final int MAX_GROUNDS = 4_000;
 
     private final List<CommunitySetting> all;
     private final CommunitySettings settings;
@@ -57,10 +60,10 @@ public class DecideSettings {
         return people.permission(Role.ADMINISTRATOR);
     }
 
-    Community.Settled decide(String name, @Nullable String value) {
+    Community.Settled decide(String name, @Nullable String value, @Nullable String grounds) {
         UUID by = people.current().id();
         CommunitySetting setting = setting(name);
-        put(setting, setting.read(value == null ? "" : value.strip()), by);
+        put(setting, setting.read(value == null ? "" : value.strip()), by, grounds);
         return community.settled(setting);
     }
 
@@ -71,12 +74,15 @@ public class DecideSettings {
      */
     @Transactional
     public void decide(Map<String, String> sent) {
-        decide(sent, Map.of());
+        decide(sent, Map.of(), "");
     }
 
-    /** @param known what was refused before it came here, to be told with the rest */
+    /**
+     * @param known errors that were found earlier, to be reported with the rest
+     * @param grounds the reasons for changing a setting that needs them
+     */
     @Transactional
-    public void decide(Map<String, String> sent, Map<String, BadInput> known) {
+    public void decide(Map<String, String> sent, Map<String, BadInput> known, String grounds) {
         permission().require();
         UUID by = people.current().id();
         Map<CommunitySetting, String> read = new LinkedHashMap<>();
@@ -87,6 +93,12 @@ public class DecideSettings {
             if (!typed.equals(settings.value(setting))) {
                 try {
                     read.put(setting, setting.read(typed));
+                    setting.changeable()
+                            .denial()
+                            .ifPresent(it -> refused.put(name, new BadInput(it.messageKey(), it.args())));
+                    if (setting.needsReasons() && (grounds.isBlank() || grounds.length() > MAX_GROUNDS)) {
+                        refused.put(name, new BadInput("problem.setting-grounds", MAX_GROUNDS));
+                    }
                 } catch (BadInput refusal) {
                     refused.put(name, refusal);
                 }
@@ -95,17 +107,31 @@ public class DecideSettings {
         if (!refused.isEmpty()) {
             throw new SettingsRefused(refused);
         }
-        read.forEach((setting, value) -> put(setting, value, by));
+        read.forEach((setting, value) -> put(setting, value, by, setting.needsReasons() ? grounds.strip() : null));
     }
 
-    private void put(CommunitySetting setting, String value, UUID by) {
+    /** Stores the current value of a setting, so that it no longer follows its default. The value does not change. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void pin(String name) {
+        permission().require();
+        if (settings.stored(name).isEmpty()) {
+            table.put(
+                    name,
+                    new SettingTable.Decided(
+                            settings.value(setting(name)), people.current().id(), clock.instant()));
+        }
+    }
+
+    private void put(CommunitySetting setting, String value, UUID by, @Nullable String grounds) {
         String before = settings.value(setting);
         if (!before.equals(value)) {
+            setting.changeable().require();
             table.put(setting.name(), new SettingTable.Decided(value, by, clock.instant()));
-            trail.record(TrailEntry.of(AuditStream.SYSTEM, CHANGED)
+            TrailEntry entry = TrailEntry.of(AuditStream.SYSTEM, CHANGED)
                     .with("communitySetting", setting.name())
-                    .changed("settingValue", before, value));
-            events.publishEvent(new SettingChanged(setting.name()));
+                    .changed("settingValue", before, value);
+            trail.record(grounds == null ? entry : entry.with("grounds", grounds));
+            events.publishEvent(new SettingChanged(setting.name(), before, value, grounds));
         }
     }
 

@@ -1,10 +1,21 @@
 package org.hito.identity.community;
 
+import java.util.function.BooleanSupplier;
+
 /**
  * Something that has to be there before the first council can meet, published as a bean by the module that has it and listed by
  * its {@code @Order}.
  */
 public interface FirstStep {
+
+    /** A step with a fixed page. */
+    record Simple(String name, String path, boolean canWait, BooleanSupplier check) implements FirstStep {
+
+        @Override
+        public boolean done() {
+            return check.getAsBoolean();
+        }
+    }
 
     /** {@code first-step.<name>} says what to do, {@code first-step.<name>.why} what depends on it. */
     String name();

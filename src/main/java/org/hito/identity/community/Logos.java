@@ -54,7 +54,7 @@ public class Logos {
 
     @Transactional
     public Community.Settled choose(byte[] picture) {
-        return decisions.decide(CommunityProfile.LOGO, keep(picture));
+        return decisions.decide(CommunityProfile.LOGO, keep(picture), null);
     }
 
     /** @return under which name it can be chosen */

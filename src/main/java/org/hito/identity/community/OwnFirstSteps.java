@@ -1,6 +1,5 @@
 package org.hito.identity.community;
 
-import java.util.function.BooleanSupplier;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.CommunityProfile;
@@ -15,20 +14,13 @@ class OwnFirstSteps {
     /** Whoever administers, whoever directs, and somebody to decide. */
     private static final int FEWEST = 3;
 
-    private record Step(String name, String path, BooleanSupplier isDone) implements FirstStep {
-
-        @Override
-        public boolean done() {
-            return isDone.getAsBoolean();
-        }
-    }
-
     @Bean
     @Order(1)
     FirstStep sayWhoWeAre(CommunityProfile profile) {
-        return new Step(
+        return new FirstStep.Simple(
                 "WHO_WE_ARE",
                 "/community",
+                false,
                 () -> !profile.name().equals(CommunityProfile.WITHOUT_NAME)
                         && !profile.territory().isEmpty());
     }
@@ -36,10 +28,28 @@ class OwnFirstSteps {
     @Bean
     @Order(2)
     FirstStep addPeople(People people) {
-        return new Step(
+        return new FirstStep.Simple(
                 "PEOPLE",
                 "/invitations",
+                false,
                 () -> !people.having(Role.DIRECTOR).isEmpty()
                         && people.enabled().size() >= FEWEST);
+    }
+
+    @Bean
+    @Order(11)
+    FirstStep addSecondAdministrator(People people) {
+        return new FirstStep.Simple(
+                "SECOND_ADMINISTRATOR",
+                "/invitations/new",
+                true,
+                () -> people.having(Role.ADMINISTRATOR).size() > 1);
+    }
+
+    @Bean
+    @Order(13)
+    FirstStep nameDataController(CommunityProfile profile) {
+        return new FirstStep.Simple("DATA_CONTROLLER", "/community#part-PERSONAL_DATA", true, () -> profile.controller()
+                .isPresent());
     }
 }

@@ -1,8 +1,11 @@
 package org.hito.identity.community;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * The community has decided something about itself; told in the transaction of the decision.
+ * Published in the transaction that changes a community setting. A listener can reject the change by throwing.
  *
- * @param setting its name
+ * @param setting the setting's name
+ * @param grounds the reasons for the change, if any were given
  */
-public record SettingChanged(String setting) {}
+public record SettingChanged(String setting, String before, String after, @Nullable String grounds) {}

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -13,7 +14,8 @@ import org.springframework.stereotype.Component;
 @Component
 class SettingTable {
 
-    record Decided(String value, UUID by, Instant at) {}
+    /** @param by null if an upgrade stored the value */
+    record Decided(String value, @Nullable UUID by, Instant at) {}
 
     private final JdbcClient jdbc;
 
@@ -47,7 +49,9 @@ class SettingTable {
                         ON CONFLICT (name) DO UPDATE SET value = excluded.value, changed_by = excluded.changed_by,
                           changed_at = excluded.changed_at
                         """)
-                .params(name, decided.value(), decided.by(), Timestamp.from(decided.at()))
+                .params(name, decided.value())
+                .param(decided.by())
+                .param(Timestamp.from(decided.at()))
                 .update();
     }
 }

@@ -24,12 +24,12 @@ class Backings {
     private static final int LAST_DAY = 31;
 
     private final BackingTable table;
-    private final GovernmentTerms terms;
+    private final GovernmentTermsSetting terms;
     private final CommunityCalendar calendar;
     private final MonthsAhead months;
 
     /** @param months setting of how long before an end it is to be prepared */
-    Backings(BackingTable table, GovernmentTerms terms, CommunityCalendar calendar, MonthsAhead months) {
+    Backings(BackingTable table, GovernmentTermsSetting terms, CommunityCalendar calendar, MonthsAhead months) {
         this.table = table;
         this.terms = terms;
         this.calendar = calendar;
@@ -68,7 +68,7 @@ class Backings {
     }
 
     private Stream<Backing> governments(Initiative initiative) {
-        return terms.in(initiative.territory()).stream()
+        return terms.current().in(initiative.territory()).stream()
                 .map(it -> Backing.known(initiative.id(), Kind.GOVERNMENT, it.government(), it.next(calendar.today())));
     }
 

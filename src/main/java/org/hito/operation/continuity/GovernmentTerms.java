@@ -1,35 +1,55 @@
 package org.hito.operation.continuity;
 
 import java.time.LocalDate;
-import java.util.Arrays;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.format.ResolverStyle;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.platform.BadInput;
 import org.hito.platform.PlainName;
-import org.springframework.beans.factory.annotation.Value;
-import org.springframework.stereotype.Component;
 
-/** When governments end, by territory: a setting, since each country has its own terms. */
-@Component
-class GovernmentTerms {
+/** When governments end. A term applies to every initiative, or only to those whose territory names a place. */
+final class GovernmentTerms {
 
-    private static final int PARTS = 4;
     private static final String EVERYWHERE = "*";
+    private static final DateTimeFormatter DAY =
+            DateTimeFormatter.ofPattern("d/M/uuuu").withResolverStyle(ResolverStyle.STRICT);
+    private static final int MAX_YEARS = 20;
 
     /** @param years from one end to the next */
     record Term(String territory, String government, LocalDate ends, int years) {
 
-        static Term of(String told) {
-            String[] parts = told.split("\\|");
-            if (parts.length != PARTS) {
-                throw new IllegalArgumentException(
-                        "hito.continuity.governments: write territory|government|last day|years"
-                                + " and a semicolon between two, not " + told);
+        static Term parse(String line) {
+            List<String> parts = Stream.of(line.split("\\|", -1))
+                    .map(String::strip)
+                    .collect(Collectors.toCollection(ArrayList::new));
+            if (parts.size() == 3) {
+                parts.add(0, EVERYWHERE);
             }
-            int years = Integer.parseInt(parts[3].strip());
-            if (years < 1) {
-                throw new IllegalArgumentException("hito.continuity.governments: a term takes a year or more: " + told);
+            try {
+                if (parts.size() == 4 && !parts.contains("")) {
+                    String day = parts.get(2);
+                    int years = Integer.parseInt(parts.get(3));
+                    if (years >= 1 && years <= MAX_YEARS) {
+                        return new Term(
+                                parts.get(0),
+                                parts.get(1),
+                                day.contains("/") ? LocalDate.parse(day, DAY) : LocalDate.parse(day),
+                                years);
+                    }
+                }
+            } catch (NumberFormatException | DateTimeParseException malformed) {
+                throw new BadInput("problem.government-term", line.strip());
             }
-            return new Term(parts[0].strip(), parts[1].strip(), LocalDate.parse(parts[2].strip()), years);
+            throw new BadInput("problem.government-term", line.strip());
+        }
+
+        String line() {
+            return (territory.equals(EVERYWHERE) ? "" : territory + " | ") + government + " | " + DAY.format(ends)
+                    + " | " + years;
         }
 
         boolean in(String place) {
@@ -47,17 +67,19 @@ class GovernmentTerms {
 
     private final List<Term> terms;
 
-    GovernmentTerms(
-            @Value(
-                            "${hito.continuity.governments:*|Gobierno nacional|2026-08-06|4;Antioquia|Gobernación y alcaldías|2027-12-31|4}")
-                    String terms) {
-        this.terms = Arrays.stream(terms.split(";"))
+    /** @param text terms separated by line breaks or semicolons */
+    GovernmentTerms(String text) {
+        this.terms = Stream.of(text.split("[;\\r\\n]"))
                 .filter(it -> !it.isBlank())
-                .map(Term::of)
+                .map(Term::parse)
                 .toList();
     }
 
     List<Term> in(String territory) {
         return terms.stream().filter(it -> it.in(territory)).toList();
+    }
+
+    String text() {
+        return terms.stream().map(Term::line).collect(Collectors.joining("\n"));
     }
 }

@@ -3,7 +3,10 @@ package org.hito.organisation.contact;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.UUID;
+import org.hito.platform.DataController;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSourceResolvable;
+import org.springframework.context.support.DefaultMessageSourceResolvable;
 
 /**
  * A person of an organisation, with the consent.
@@ -12,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param textVersion of the consent, {@code actor.consent.<version>} in i18n
  * @param commitment what the trail holds of the person
  * @param account by which the person signs in for the organisation, if it was given one; it ends with the consent
+ * @param controller whom the consent text named at the time, or null if it named nobody
  */
 public record Contact(
         UUID id,
@@ -26,10 +30,23 @@ public record Contact(
         String commitment,
         @Nullable Instant withdrawnAt,
         @Nullable Instant erasedAt,
-        @Nullable UUID account) {
+        @Nullable UUID account,
+        @Nullable DataController controller) {
 
-    /** The consent that is asked for today. */
-    public static final int CURRENT_TEXT = 1;
+    /** The second version of the consent text names the controller, so it is used once the controller is set. */
+    static int textVersion(@Nullable DataController controller) {
+        return controller == null ? 1 : 2;
+    }
+
+    static MessageSourceResolvable text(int version, @Nullable DataController controller) {
+        return new DefaultMessageSourceResolvable(
+                new String[] {"actor.consent." + version}, controller == null ? new Object[0] : controller.arguments());
+    }
+
+    /** The text that the person agreed to. */
+    public MessageSourceResolvable text() {
+        return text(textVersion, controller);
+    }
 
     public enum Status {
         ACTIVE,

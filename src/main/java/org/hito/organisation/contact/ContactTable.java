@@ -14,6 +14,7 @@ import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Rows of contacts; of one whose consent is withdrawn no values are read. */
 @Component
@@ -28,16 +29,18 @@ class ContactTable {
             """;
 
     private final JdbcClient jdbc;
+    private final JsonMapper json;
 
-    ContactTable(JdbcClient jdbc) {
+    ContactTable(JdbcClient jdbc, JsonMapper json) {
         this.jdbc = jdbc;
+        this.json = json;
     }
 
     void add(Contact contact, SealedValues values) {
         jdbc.sql(
                         """
-                        INSERT INTO actor_contact (id, organisation, purpose, text_version, obtained, consented_on, recorded_by, recorded_at, commitment)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+                        INSERT INTO actor_contact (id, organisation, purpose, text_version, obtained, consented_on, recorded_by, recorded_at, commitment, controller)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .params(
                         contact.id(),
@@ -49,6 +52,7 @@ class ContactTable {
                         contact.recordedBy(),
                         Timestamp.from(contact.recordedAt()),
                         contact.commitment())
+                .param(contact.controller() == null ? null : json.writeValueAsString(contact.controller()))
                 .update();
         jdbc.sql("INSERT INTO actor_contact_value (contact, salt, data) VALUES (?, ?, ?)")
                 .params(contact.id(), values.salt(), values.data())

@@ -2,15 +2,19 @@ package org.hito.organisation.contact;
 
 import java.time.Clock;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.SealedValues;
 import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
 import org.hito.command.CommandRoute;
 import org.hito.identity.People;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CommunityProfile;
+import org.hito.platform.DataController;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.task.CommandForm;
@@ -45,6 +49,7 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
     private final People people;
     private final Trail trail;
     private final Clock clock;
+    private final CommunityProfile community;
 
     RecordContact(
             Contacts contacts,
@@ -55,7 +60,8 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
             Organisations organisations,
             People people,
             Trail trail,
-            Clock clock) {
+            Clock clock,
+            CommunityProfile community) {
         this.contacts = contacts;
         this.calendar = calendar;
         this.texts = texts;
@@ -65,6 +71,7 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
         this.people = people;
         this.trail = trail;
         this.clock = clock;
+        this.community = community;
     }
 
     @Override
@@ -74,11 +81,13 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
 
     @Override
     public FormPrefill prefill(Organisation organisation) {
+        DataController controller = community.controller().orElse(null);
         return FormPrefill.of(json.createObjectNode()
                 .put(
                         "consentText",
                         texts.getMessage(
-                                "actor.consent." + Contact.CURRENT_TEXT, null, LocaleContextHolder.getLocale())));
+                                Contact.text(Contact.textVersion(controller), controller),
+                                LocaleContextHolder.getLocale())));
     }
 
     @Override
@@ -95,12 +104,13 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
         values.put("mail", form.mail().strip());
         values.put("phone", form.phone());
         SealedValues sealed = SealedValues.of(values);
+        DataController controller = community.controller().orElse(null);
         Contact contact = new Contact(
                 UUID.randomUUID(),
                 organisation,
                 null,
                 form.purpose(),
-                Contact.CURRENT_TEXT,
+                Contact.textVersion(controller),
                 form.obtained(),
                 form.consentedOn(),
                 people.current().id(),
@@ -108,14 +118,16 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
                 sealed.commitment(),
                 null,
                 null,
-                null);
+                null,
+                controller);
         table.add(contact, sealed);
-        trail.record(contacts.entry("actor.contact-recorded", contact)
+        TrailEntry entry = contacts.entry("actor.contact-recorded", contact)
                 .with("purpose", contact.purpose().name())
                 .with("textVersion", contact.textVersion())
                 .with("obtained", contact.obtained().name())
                 .with("consentedOn", contact.consentedOn().toString())
-                .with("commitment", contact.commitment()));
+                .with("commitment", contact.commitment());
+        trail.record(controller == null ? entry : entry.with("dataController", List.of(controller.arguments())));
         return table.get(contact.id());
     }
 

@@ -34,7 +34,7 @@ public class Admission {
     private final EnrolmentTrail trail;
     private final Organisations organisations;
     private final Initiatives initiatives;
-    private final Decisions decisions;
+    private final EligibilityRules eligibility;
     private final CurrentActor currentActor;
     private final Clock clock;
 
@@ -44,7 +44,7 @@ public class Admission {
             EnrolmentTrail trail,
             Organisations organisations,
             Initiatives initiatives,
-            Decisions decisions,
+            EligibilityRules eligibility,
             CurrentActor currentActor,
             Clock clock) {
         this.enrolments = enrolments;
@@ -52,7 +52,7 @@ public class Admission {
         this.trail = trail;
         this.organisations = organisations;
         this.initiatives = initiatives;
-        this.decisions = decisions;
+        this.eligibility = eligibility;
         this.currentActor = currentActor;
         this.clock = clock;
     }
@@ -76,7 +76,7 @@ public class Admission {
         }
     }
 
-    private void ask(UUID initiative, Map<UUID, @Nullable ChainLink> links) {
+    void ask(UUID initiative, Map<UUID, @Nullable ChainLink> links) {
         Map<UUID, Enrolment> known = enrolments.last(initiative);
         List<Organisation> firms = organisations.firms(links.keySet()).stream()
                 .filter(it -> asked(known.get(it.id())))
@@ -100,7 +100,7 @@ public class Admission {
             Map<UUID, Enrolment> known) {
         Map<UUID, AdmissionTable.Elsewhere> elsewhere =
                 table.elsewhere(initiative, firms.stream().map(Organisation::id).toList());
-        Decisions.Table rules = decisions.latest(Eligibility.DECISION);
+        EligibilityRules.Current rules = eligibility.current();
         UUID by = Objects.requireNonNullElseGet(
                 currentActor.get().person(), () -> initiatives.get(initiative).directing());
         for (Organisation firm : firms) {
@@ -108,7 +108,7 @@ public class Admission {
             ChainLink link = told == null && !firm.chainLinks().isEmpty()
                     ? firm.chainLinks().get(0)
                     : told;
-            Decisions.Evaluation evaluation = evaluate(rules, firm, link, elsewhere.get(firm.id()));
+            Decisions.Evaluation evaluation = rules.evaluate(firm, link, elsewhere.get(firm.id()));
             List<String> reasons = reasons(evaluation, elsewhere.get(firm.id()));
             Enrolment made = new Enrolment(
                     UUID.randomUUID(),
@@ -135,14 +135,6 @@ public class Admission {
                 trail.judged(made, evaluation);
             }
         }
-    }
-
-    static Decisions.Evaluation evaluate(
-            Decisions.Table rules,
-            Organisation firm,
-            @Nullable ChainLink link,
-            AdmissionTable.@Nullable Elsewhere elsewhere) {
-        return rules.evaluate(Eligibility.inputs(firm, link, elsewhere == null ? 0 : elsewhere.initiatives()));
     }
 
     static List<String> reasons(Decisions.Evaluation evaluation, AdmissionTable.@Nullable Elsewhere elsewhere) {

@@ -9,7 +9,6 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.RegisterPreview;
-import org.hito.workflow.engine.Decisions;
 import org.springframework.stereotype.Component;
 
 /** Shows what {@link Admission} would decide about the firms in a form, before the form is submitted. */
@@ -22,13 +21,14 @@ public class AdmissionPreview {
     private final RegisterPreview register;
     private final EnrolmentTable enrolments;
     private final AdmissionTable table;
-    private final Decisions decisions;
+    private final EligibilityRules eligibility;
 
-    AdmissionPreview(RegisterPreview register, EnrolmentTable enrolments, AdmissionTable table, Decisions decisions) {
+    AdmissionPreview(
+            RegisterPreview register, EnrolmentTable enrolments, AdmissionTable table, EligibilityRules eligibility) {
         this.register = register;
         this.enrolments = enrolments;
         this.table = table;
-        this.decisions = decisions;
+        this.eligibility = eligibility;
     }
 
     /** Organisations that are not firms have no outcome. */
@@ -40,7 +40,7 @@ public class AdmissionPreview {
         Map<UUID, Enrolment> known = enrolments.last(initiative);
         Map<UUID, AdmissionTable.Elsewhere> elsewhere = table.elsewhere(
                 initiative, organisations.stream().map(Organisation::id).toList());
-        Decisions.Table rules = decisions.latest(Eligibility.DECISION);
+        EligibilityRules.Current rules = eligibility.current();
         Map<ActorFacts, Outcome> outcomes = new HashMap<>();
         for (int i = 0; i < rows.size(); i++) {
             ActorFacts row = rows.get(i);
@@ -51,7 +51,7 @@ public class AdmissionPreview {
             } else if (firm.kind() == ActorKind.FIRM) {
                 ChainLink link = row.chainLink() == null ? Participation.link(firm, last) : row.chainLink();
                 AdmissionTable.Elsewhere others = elsewhere.get(firm.id());
-                List<String> reasons = Admission.reasons(Admission.evaluate(rules, firm, link, others), others);
+                List<String> reasons = Admission.reasons(rules.evaluate(firm, link, others), others);
                 outcomes.put(row, new Outcome(Admission.status(reasons), reasons));
             }
         }

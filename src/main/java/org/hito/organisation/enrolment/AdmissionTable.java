@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -115,6 +117,22 @@ class AdmissionTable {
         return jdbc.sql(EnrolmentTable.SELECT
                         + " WHERE e.status = 'TO_DECIDE' AND e.decision_table IS NULL ORDER BY e.requested_at, e.id")
                 .query(EnrolmentTable.ROW)
+                .list();
+    }
+
+    /** @param excluded whether the stored verdict says that the municipality is outside the region */
+    record Located(UUID initiative, @Nullable String municipality, boolean excluded) {}
+
+    /** The municipalities of the firms that have a verdict in an open initiative. */
+    List<Located> municipalities() {
+        return jdbc.sql(
+                        """
+                        SELECT DISTINCT e.initiative, o.municipality, ? = ANY (e.reasons) AS excluded
+                        FROM enrolment e JOIN organisation o ON o.id = e.organisation JOIN initiative_view i ON i.id = e.initiative
+                        WHERE e.status IN ('ENROLLED', 'TO_DECIDE', 'INCOMPLETE', 'NOT_ELIGIBLE') AND i.status <> 'CLOSED'
+                        """)
+                .param(Eligibility.OUTSIDE_REGION)
+                .query(Rows.of(Located.class))
                 .list();
     }
 }

@@ -16,12 +16,19 @@ public class CheckEligibility {
     private final EnrolmentTrail trail;
     private final Organisations organisations;
     private final Decisions decisions;
+    private final RegionSetting region;
 
-    CheckEligibility(EnrolmentTable table, EnrolmentTrail trail, Organisations organisations, Decisions decisions) {
+    CheckEligibility(
+            EnrolmentTable table,
+            EnrolmentTrail trail,
+            Organisations organisations,
+            Decisions decisions,
+            RegionSetting region) {
         this.table = table;
         this.trail = trail;
         this.organisations = organisations;
         this.decisions = decisions;
+        this.region = region;
     }
 
     /** @param identityNeeded whether the firm takes part in another initiative already */
@@ -36,7 +43,11 @@ public class CheckEligibility {
         var evaluation = decisions.evaluate(
                 processDefinitionId,
                 Eligibility.DECISION,
-                Eligibility.inputs(organisations.known(enrolment.organisation()), enrolment.chainLink(), others));
+                Eligibility.inputs(
+                        organisations.known(enrolment.organisation()),
+                        enrolment.chainLink(),
+                        others,
+                        region.current()));
         List<String> reasons = Eligibility.reasons(evaluation);
         table.checked(id, reasons, evaluation.reference());
         trail.checked(enrolment, evaluation, reasons);

@@ -1,6 +1,5 @@
 package org.hito.organisation.enrolment;
 
-import java.util.HashSet;
 import java.util.List;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.OrganisationCorrected;
@@ -22,13 +21,14 @@ class CorrectedFirm {
     private final AdmissionTable table;
     private final EnrolmentTrail trail;
     private final Organisations organisations;
-    private final Decisions decisions;
+    private final EligibilityRules eligibility;
 
-    CorrectedFirm(AdmissionTable table, EnrolmentTrail trail, Organisations organisations, Decisions decisions) {
+    CorrectedFirm(
+            AdmissionTable table, EnrolmentTrail trail, Organisations organisations, EligibilityRules eligibility) {
         this.table = table;
         this.trail = trail;
         this.organisations = organisations;
-        this.decisions = decisions;
+        this.eligibility = eligibility;
     }
 
     @EventListener
@@ -40,7 +40,7 @@ class CorrectedFirm {
             return;
         }
         Organisation firm = organisations.known(event.organisation());
-        Decisions.Table rules = decisions.latest(Eligibility.DECISION);
+        EligibilityRules.Current rules = eligibility.current();
         for (Enrolment it : ended) {
             Decisions.Evaluation evaluation = evaluate(rules, firm, it);
             List<String> reasons = Eligibility.reasons(evaluation);
@@ -51,21 +51,21 @@ class CorrectedFirm {
                 trail.checked(it, evaluation, reasons);
             }
         }
-        for (Enrolment it : participating) {
-            Decisions.Evaluation evaluation = evaluate(rules, firm, it);
-            List<String> reasons = Eligibility.reasons(evaluation);
-            boolean settled = it.status() == EnrolmentStatus.TO_DECIDE && reasons.isEmpty();
-            if (settled || !new HashSet<>(it.reasons()).containsAll(reasons)) {
-                Enrolment toDecide = it.checked(reasons, evaluation.reference());
-                table.reviewed(it.id(), toDecide.status(), reasons, evaluation.reference());
-                trail.judged(toDecide, evaluation);
-            }
+        participating.forEach(it -> review(it, evaluate(rules, firm, it)));
+    }
+
+    /** An enrolled firm stays enrolled. A new reason against it is for the director to decide. */
+    void review(Enrolment enrolled, Decisions.Evaluation evaluation) {
+        List<String> reasons = Eligibility.reasons(evaluation);
+        if (enrolled.isOutdatedBy(reasons)) {
+            Enrolment toDecide = enrolled.checked(reasons, evaluation.reference());
+            table.reviewed(enrolled.id(), toDecide.status(), reasons, evaluation.reference());
+            trail.judged(toDecide, evaluation);
         }
     }
 
-    private Decisions.Evaluation evaluate(Decisions.Table rules, Organisation firm, Enrolment it) {
-        return Admission.evaluate(
-                rules,
+    private Decisions.Evaluation evaluate(EligibilityRules.Current rules, Organisation firm, Enrolment it) {
+        return rules.evaluate(
                 firm,
                 Participation.link(firm, it),
                 table.elsewhere(it.initiative(), List.of(firm.id())).get(firm.id()));

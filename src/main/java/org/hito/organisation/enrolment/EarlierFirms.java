@@ -21,7 +21,7 @@ class EarlierFirms {
     private final AdmissionTable table;
     private final EnrolmentTrail trail;
     private final Organisations organisations;
-    private final Decisions decisions;
+    private final EligibilityRules eligibility;
     private final CurrentActor currentActor;
     private final TransactionTemplate transaction;
 
@@ -29,13 +29,13 @@ class EarlierFirms {
             AdmissionTable table,
             EnrolmentTrail trail,
             Organisations organisations,
-            Decisions decisions,
+            EligibilityRules eligibility,
             CurrentActor currentActor,
             TransactionTemplate transaction) {
         this.table = table;
         this.trail = trail;
         this.organisations = organisations;
-        this.decisions = decisions;
+        this.eligibility = eligibility;
         this.currentActor = currentActor;
         this.transaction = transaction;
     }
@@ -48,7 +48,7 @@ class EarlierFirms {
     void check() {
         List<Enrolment> unchecked = table.unchecked();
         if (!unchecked.isEmpty()) {
-            Decisions.Table rules = decisions.latest(Eligibility.DECISION);
+            EligibilityRules.Current rules = eligibility.current();
             currentActor.as(Actor.PROCESS, () -> {
                 unchecked.forEach(it -> transaction.executeWithoutResult(status -> check(it, rules)));
                 return unchecked;
@@ -56,10 +56,10 @@ class EarlierFirms {
         }
     }
 
-    private void check(Enrolment it, Decisions.Table rules) {
+    private void check(Enrolment it, EligibilityRules.Current rules) {
         Organisation firm = organisations.known(it.organisation());
         var elsewhere = table.elsewhere(it.initiative(), List.of(firm.id())).get(firm.id());
-        Decisions.Evaluation evaluation = Admission.evaluate(rules, firm, it.chainLink(), elsewhere);
+        Decisions.Evaluation evaluation = rules.evaluate(firm, it.chainLink(), elsewhere);
         Enrolment checked = it.checked(Admission.reasons(evaluation, elsewhere), evaluation.reference());
         table.judged(checked);
         trail.judged(checked, evaluation);

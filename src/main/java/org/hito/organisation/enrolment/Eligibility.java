@@ -15,16 +15,21 @@ public final class Eligibility {
 
     static final String DECISION = "firm-eligibility";
 
+    static final String IN_REGION = "inRegion";
+    static final String OUTSIDE_REGION = "OUTSIDE_REGION";
+
     /** In so many initiatives a firm may take part (Q38). */
     static final int MOST_INITIATIVES = 2;
 
     private Eligibility() {}
 
     /** @param otherInitiatives in how many others it takes part */
-    public static Map<String, Object> inputs(Organisation firm, @Nullable ChainLink chainLink, int otherInitiatives) {
+    public static Map<String, Object> inputs(
+            Organisation firm, @Nullable ChainLink chainLink, int otherInitiatives, Region region) {
         Map<String, Object> inputs = new LinkedHashMap<>();
         inputs.put("kind", firm.kind() == null ? "" : firm.kind().name());
         inputs.put("municipality", firm.municipality() == null ? "" : SearchWords.plain(firm.municipality()));
+        inputs.put(IN_REGION, region.contains(firm.municipality()));
         inputs.put("constituted", Boolean.TRUE.equals(firm.constituted()));
         inputs.put("chainLink", chainLink == null ? "" : chainLink.name());
         inputs.put("otherInitiatives", otherInitiatives);

@@ -55,6 +55,13 @@ public record Enrolment(
                 grounds);
     }
 
+    /** For a firm that takes part. Reasons that the director has accepted by keeping the firm do not count again. */
+    boolean isOutdatedBy(List<String> found) {
+        return status == EnrolmentStatus.TO_DECIDE
+                ? found.isEmpty() || !found.equals(reasons)
+                : !reasons.containsAll(found);
+    }
+
     public boolean open() {
         return status == EnrolmentStatus.REQUESTED;
     }

@@ -17,7 +17,6 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.RegisteredActor;
 import org.hito.platform.Ids;
-import org.hito.workflow.engine.Decisions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
@@ -34,19 +33,19 @@ public class Participation {
     private final EnrolmentTable enrolments;
     private final AdmissionTable table;
     private final Organisations organisations;
-    private final Decisions decisions;
+    private final EligibilityRules eligibility;
 
     Participation(
             ActorRegister register,
             EnrolmentTable enrolments,
             AdmissionTable table,
             Organisations organisations,
-            Decisions decisions) {
+            EligibilityRules eligibility) {
         this.register = register;
         this.enrolments = enrolments;
         this.table = table;
         this.organisations = organisations;
-        this.decisions = decisions;
+        this.eligibility = eligibility;
     }
 
     /** Firms that take part in the initiative, by name. */
@@ -77,11 +76,12 @@ public class Participation {
     }
 
     /** Each is read once a firm needs it, and then for all. */
-    private record Rules(Supplier<Decisions.Table> table, Supplier<Map<UUID, AdmissionTable.Elsewhere>> elsewhere) {}
+    private record Rules(
+            Supplier<EligibilityRules.Current> current, Supplier<Map<UUID, AdmissionTable.Elsewhere>> elsewhere) {}
 
     private Rules rules(UUID initiative, Collection<UUID> firms) {
         return new Rules(
-                SingletonSupplier.of(() -> decisions.latest(Eligibility.DECISION)),
+                SingletonSupplier.of(eligibility::current),
                 SingletonSupplier.of(() -> table.elsewhere(initiative, List.copyOf(firms))));
     }
 
@@ -110,8 +110,8 @@ public class Participation {
             return last.living() ? Optional.empty() : Optional.of(last.reasons());
         }
         AdmissionTable.Elsewhere elsewhere = rules.elsewhere().get().get(firm.id());
-        List<String> reasons = Admission.reasons(
-                Admission.evaluate(rules.table().get(), firm, link(firm, last), elsewhere), elsewhere);
+        List<String> reasons =
+                Admission.reasons(rules.current().get().evaluate(firm, link(firm, last), elsewhere), elsewhere);
         return reasons.isEmpty() ? Optional.empty() : Optional.of(reasons);
     }
 

@@ -77,12 +77,24 @@ class CamundaDecisions implements Decisions {
 
     @Override
     public Table latest(String decision) {
-        DecisionDefinition definition = repository
+        DecisionDefinition definition = newest(decision);
+        return inputs -> evaluate(definition, inputs);
+    }
+
+    @Override
+    public boolean reads(String decision, String input) {
+        return known(newest(decision)).table.getDecisionLogic() instanceof DmnDecisionTableImpl table
+                && table.getInputs().stream()
+                        .map(it -> it.getExpression().getExpression())
+                        .anyMatch(it -> it != null && it.contains(input));
+    }
+
+    private DecisionDefinition newest(String decision) {
+        return repository
                 .createDecisionDefinitionQuery()
                 .decisionDefinitionKey(decision)
                 .latestVersion()
                 .singleResult();
-        return inputs -> evaluate(definition, inputs);
     }
 
     @Override

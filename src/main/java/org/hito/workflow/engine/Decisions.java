@@ -41,6 +41,9 @@ public interface Decisions {
     /** The newest version of a table, whichever process uses it. */
     Table latest(String decision);
 
+    /** Whether the newest version of a table has a column that reads this input. */
+    boolean reads(String decision, String input);
+
     /** @param cells what it asks and answers, by the headings of the columns in their order; an empty one is left out */
     record Rule(String id, Map<String, String> cells) {}
 

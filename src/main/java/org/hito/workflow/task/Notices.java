@@ -150,6 +150,12 @@ public class Notices {
                 .update();
     }
 
+    /** Deletes all notices of this event. */
+    @Transactional
+    public void withdrawAll(String event) {
+        jdbc.sql("DELETE FROM inbox_notice WHERE event = ?").param(event).update();
+    }
+
     public static String key(String role, UUID holder) {
         return Audience.key(role, holder);
     }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.LocalDate;
+import java.util.List;
 import org.hito.operation.continuity.GovernmentTerms.Term;
+import org.hito.platform.BadInput;
 import org.junit.jupiter.api.Test;
 
 class GovernmentTermsTest {
@@ -31,8 +33,19 @@ class GovernmentTermsTest {
 
     @Test
     void aSettingThatIsWrittenWronglyTellsHowToWriteIt() {
-        assertThatThrownBy(() -> new GovernmentTerms("Antioquia|Gobernación"))
-                .hasMessageContaining("territory|government|last day|years");
-        assertThatThrownBy(() -> new GovernmentTerms("*|Nación|2026-08-06|0")).hasMessageContaining("a year or more");
+        for (String wrong : List.of(
+                "Antioquia|Gobernación", "*|Nación|2026-08-06|0", "Alcaldía | 31/02/2027 | 4", " | 31/12/2027 | 4")) {
+            assertThatThrownBy(() -> new GovernmentTerms(wrong))
+                    .isInstanceOfSatisfying(
+                            BadInput.class, it -> assertThat(it.args()).containsExactly(wrong.strip()));
+        }
+    }
+
+    @Test
+    void aLineWithoutATerritoryAppliesEverywhereAndIsStoredInOneForm() {
+        GovernmentTerms terms = new GovernmentTerms("Alcaldía|1/2/2027|3\r\n\nCaldas | Gobernación | 2027-12-31 | 4");
+
+        assertThat(terms.in("Cuenca")).extracting(Term::government).containsExactly("Alcaldía");
+        assertThat(terms.text()).isEqualTo("Alcaldía | 1/2/2027 | 3\nCaldas | Gobernación | 31/12/2027 | 4");
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
 import org.hito.audit.SealedValues;
 import org.hito.audit.TrailVerifier;
@@ -17,6 +18,7 @@ import org.hito.organisation.register.ActorFacts;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.testing.Answer;
+import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
@@ -52,6 +54,43 @@ class ContactTest {
 
     @Autowired
     JdbcClient jdbc;
+
+    @Test
+    void newConsentsNameTheControllerOnceItIsSetAndEarlierOnesKeepTheirText() {
+        Api api = new Api(mvc, as);
+        UUID admin = scene.person("admin", "ADMINISTRATOR");
+        CreationScene.Stage stage = scene.registered();
+        String firm = actor(stage);
+        api.call(400, admin, "PUT /api/community/PRIVACY_POLICY", Map.of("value", "javascript:alert(1)"));
+        try {
+            api.setting(admin, "CONTROLLER_NAME", "Cámara de Río Claro");
+            api.setting(admin, "CONTROLLER_ADDRESS", "Calle 1 # 2-3");
+            api.setting(admin, "CONTROLLER_PHONE", "606 555 0100");
+            record(201, stage.director(), firm, "Antes");
+            api.setting(admin, "PRIVACY_POLICY", "camara.example/datos");
+            record(201, stage.director(), firm, "Durante");
+            api.setting(admin, "CONTROLLER_NAME", "Cámara del Río");
+            record(201, stage.director(), firm, "Después");
+
+            assertThat(Answer.of(mvc, 200, get("/sign-in")))
+                    .contains("Cámara del Río", "href=\"https://camara.example/datos\"");
+        } finally {
+            api.setting(admin, "PRIVACY_POLICY", "");
+        }
+
+        Map<String, String> texts = api.get(stage.director(), "/api/actors/" + firm + "/contacts")
+                .path("items")
+                .valueStream()
+                .collect(Collectors.toMap(
+                        it -> it.at("/person/name").asString(),
+                        it -> it.at("/consent/textVersion") + " "
+                                + it.at("/consent/text").asString()));
+        assertThat(texts.get("Antes")).startsWith("1 Autorizo a la comunidad cluster");
+        assertThat(texts.get("Durante"))
+                .startsWith("2 Autorizo a Cámara de Río Claro,")
+                .contains("Calle 1 # 2-3", "606 555 0100", "https://camara.example/datos");
+        assertThat(texts.get("Después")).startsWith("2 Autorizo a Cámara del Río,");
+    }
 
     @Test
     void a_contact_is_recorded_with_its_consent_and_seen_by_the_team_only() {

@@ -19,9 +19,11 @@ import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.FirmSize;
 import org.hito.platform.TaxId;
 import org.hito.testing.Answer;
+import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.io.ClassPathResource;
@@ -54,6 +56,15 @@ class AdmissionTest {
     JdbcClient jdbc;
 
     private final String firm = "Telares " + UUID.randomUUID();
+
+    @BeforeEach
+    void setRegion() {
+        new Api(mvc, as)
+                .setting(
+                        scene.person("admin", "ADMINISTRATOR"),
+                        "REGION",
+                        "Medellín\nEnvigado\nItagüí\nRionegro\nBello\nSabaneta");
+    }
 
     @Test
     void a_firm_of_another_region_stays_in_the_register_with_the_reasons_and_gets_no_free_service() {

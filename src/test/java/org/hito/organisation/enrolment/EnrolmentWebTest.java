@@ -13,10 +13,12 @@ import org.hito.audit.TrailVerifier;
 import org.hito.creation.phase.CreationScene;
 import org.hito.platform.TaxId;
 import org.hito.testing.Answer;
+import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.HonestActs;
 import org.hito.testing.SendsTwice;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -47,6 +49,15 @@ class EnrolmentWebTest extends HonestActs {
 
     @Autowired
     Enrolments enrolments;
+
+    @BeforeEach
+    void setRegion() {
+        new Api(mvc, as)
+                .setting(
+                        scene.person("admin", "ADMINISTRATOR"),
+                        "REGION",
+                        "Medellín\nEnvigado\nItagüí\nRionegro\nBello\nSabaneta");
+    }
 
     @Test
     void a_firm_is_proposed_decided_on_and_enters_the_register_of_the_initiative() {

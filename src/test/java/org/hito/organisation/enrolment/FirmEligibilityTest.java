@@ -16,6 +16,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class FirmEligibilityTest {
 
+    private static final Region REGION = Region.parse("Medellín, Itagüí, Rionegro, El Retiro y Envigado");
+
     @ParameterizedTest
     @EnumSource(FirmSize.class)
     void a_constituted_firm_of_the_region_in_a_link_is_eligible_whatever_its_size(FirmSize size) {
@@ -49,7 +51,8 @@ class FirmEligibilityTest {
             ActorKind kind, FirmSize size, Boolean constituted, String municipality, ChainLink link, int others) {
         Organisation firm = new Organisation(
                 UUID.randomUUID(), "Una", null, kind, size, List.of(), false, constituted, municipality);
-        return DecisionTables.evaluate("actor", Eligibility.DECISION, Eligibility.inputs(firm, link, others)).stream()
+        return DecisionTables.evaluate("actor", Eligibility.DECISION, Eligibility.inputs(firm, link, others, REGION))
+                .stream()
                 .map(it -> it.get("reason"))
                 .toList();
     }

@@ -2,13 +2,15 @@ package org.hito.identity.community.web;
 
 import java.io.IOException;
 import java.text.NumberFormat;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.command.EditField;
 import org.hito.command.NotACommand;
 import org.hito.identity.community.Community;
@@ -40,6 +42,7 @@ class CommunityPages {
     private static final String PAGE = "redirect:/community";
     private static final String NOTICE = "notice";
     private static final String CHANGED = "community.changed";
+    private static final int SHOWN_LINES = 5;
 
     private final Community community;
     private final DecideSettings decisions;
@@ -75,12 +78,27 @@ class CommunityPages {
                 return text(
                         change.after().isEmpty() ? "community.logo.gone" : "community.logo.changed", language, title);
             }
-            return text("community.change", language, title, of(setting, change.before()), of(setting, change.after()));
+            return text(
+                    "community.change",
+                    language,
+                    title,
+                    shortened(of(setting, change.before())),
+                    shortened(of(setting, change.after())));
+        }
+
+        private String shortened(String value) {
+            List<String> lines = value.lines().toList();
+            String first = lines.stream().limit(SHOWN_LINES).collect(Collectors.joining(", "));
+            return lines.size() > SHOWN_LINES
+                    ? text("community.and-more", language, first, lines.size() - SHOWN_LINES)
+                    : first;
         }
 
         /** The name of what was chosen, or what was written. */
         public String of(String setting, String value) {
-            return choices.getOrDefault(setting, List.of()).stream()
+            return Stream.concat(
+                            choices.getOrDefault(setting, List.of()).stream(),
+                            community.formerChoices(setting).stream())
                     .filter(it -> it.value().equals(value))
                     .findFirst()
                     .map(this::of)
@@ -115,8 +133,9 @@ class CommunityPages {
     /** @param typed what was sent and refused, which is shown again */
     private ModelAndView page(Locale language, Map<String, String> typed, Map<String, String> wrong) {
         List<Community.Settled> settled = community.settled();
-        Map<CommunitySetting.Part, List<Community.Settled>> parts = settled.stream()
-                .collect(Collectors.groupingBy(Community.Settled::part, TreeMap::new, Collectors.toList()));
+        Map<String, List<Community.Settled>> parts = settled.stream()
+                .sorted(Comparator.comparing(Community.Settled::part))
+                .collect(Collectors.groupingBy(Community.Settled::section, LinkedHashMap::new, Collectors.toList()));
         return new ModelAndView("community/community")
                 .addObject("parts", parts)
                 .addObject("typed", typed)
@@ -137,6 +156,7 @@ class CommunityPages {
             RedirectAttributes flash)
             throws IOException {
         Map<String, String> values = SettingsForm.changed(sent);
+        String grounds = sent.getOrDefault("grounds", "");
         Map<String, BadInput> refusedPicture = new HashMap<>();
         if (picture != null && !picture.isEmpty()) {
             try {
@@ -148,11 +168,11 @@ class CommunityPages {
             values.put(CommunityProfile.LOGO, "");
         }
         try {
-            form.save(values, refusedPicture, () -> fields(language, community.settled()));
+            form.save(values, refusedPicture, grounds, () -> fields(language, community.settled()));
         } catch (SettingsRefused refused) {
             Map<String, String> wrong = refused.refusals().entrySet().stream()
                     .collect(Collectors.toMap(Map.Entry::getKey, it -> say(it.getValue(), language)));
-            ModelAndView page = page(language, values, wrong);
+            ModelAndView page = page(language, values, wrong).addObject("grounds", grounds);
             page.setStatus(HttpStatus.UNPROCESSABLE_CONTENT);
             return page;
         }

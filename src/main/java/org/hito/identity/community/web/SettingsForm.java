@@ -42,7 +42,11 @@ class SettingsForm {
 
     /** @param saved reads the current settings as the page shows them */
     @Transactional
-    void save(Map<String, String> changed, Map<String, BadInput> errors, Supplier<List<EditField>> saved) {
+    void save(
+            Map<String, String> changed,
+            Map<String, BadInput> errors,
+            String grounds,
+            Supplier<List<EditField>> saved) {
         FormVersion.sent().ifPresent(opened -> {
             decisions.permission().require();
             lock.acquire(Target.NONE);
@@ -59,6 +63,6 @@ class SettingsForm {
                                     .about(contested.name()),
                             "/community"));
         });
-        decisions.decide(changed, errors);
+        decisions.decide(changed, errors, grounds);
     }
 }

@@ -5,6 +5,8 @@ import org.hito.command.NotACommand;
 import org.hito.organisation.contact.ConsentLinks;
 import org.hito.organisation.contact.Contact;
 import org.hito.organisation.register.Organisations;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -19,10 +21,12 @@ class ContactConsentPages {
 
     private final ConsentLinks links;
     private final Organisations organisations;
+    private final MessageSource texts;
 
-    ContactConsentPages(ConsentLinks links, Organisations organisations) {
+    ContactConsentPages(ConsentLinks links, Organisations organisations, MessageSource texts) {
         this.links = links;
         this.organisations = organisations;
+        this.texts = texts;
     }
 
     @GetMapping
@@ -31,6 +35,7 @@ class ContactConsentPages {
         alone(response);
         model.addAttribute("contact", contact);
         model.addAttribute("firm", organisations.name(contact.organisation()));
+        model.addAttribute("consentText", texts.getMessage(contact.text(), LocaleContextHolder.getLocale()));
         model.addAttribute("secret", secret);
         return "actor/consent";
     }

@@ -66,8 +66,7 @@ public class ContactJson implements ApiView<Contact, ContactJson.Told> {
                 new Consent(
                         it.purpose(),
                         it.textVersion(),
-                        String.valueOf(texts.getMessage(
-                                "actor.consent." + it.textVersion(), null, LocaleContextHolder.getLocale())),
+                        texts.getMessage(it.text(), LocaleContextHolder.getLocale()),
                         it.consentedOn(),
                         it.obtained(),
                         people.find(it.recordedBy())

@@ -7,7 +7,11 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrame;
 import org.hito.initiative.InitiativeFrames;
+import org.hito.organisation.enrolment.ApplyRegionChanges;
+import org.hito.organisation.enrolment.Enrolment;
 import org.hito.organisation.enrolment.Enrolments;
+import org.hito.organisation.enrolment.RegionChanges;
+import org.hito.organisation.enrolment.RegionSetting;
 import org.hito.organisation.enrolment.RequestEnrolment;
 import org.hito.platform.Ids;
 import org.hito.platform.web.ListExport;
@@ -25,30 +29,40 @@ class EnrolmentPages {
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final Commands commands;
+    private final RegionChanges regionChanges;
+    private final RegionSetting region;
 
     EnrolmentPages(
             Enrolments enrolments,
             EnrolmentViews views,
             InitiativeAccess access,
             InitiativeFrames frames,
-            Commands commands) {
+            Commands commands,
+            RegionChanges regionChanges,
+            RegionSetting region) {
         this.enrolments = enrolments;
         this.views = views;
         this.access = access;
         this.frames = frames;
         this.commands = commands;
+        this.regionChanges = regionChanges;
+        this.region = region;
     }
 
     @GetMapping("/initiatives/{id}/enrolments")
     String list(@PathVariable String id, Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        List<EnrolmentView> all =
-                enrolments.of(initiative).stream().map(views::view).toList();
+        List<Enrolment> stored = enrolments.of(initiative);
+        List<EnrolmentView> all = stored.stream().map(views::view).toList();
+        model.addAttribute("municipalities", region.explaining(stored));
         model.addAttribute("enrolments", all);
         Initiative visible = access.visible(initiative);
         InitiativeFrame shown = frames.of(visible);
         model.addAttribute("shown", shown);
         model.addAttribute("proposes", shown.endedOn() == null && commands.permits(RequestEnrolment.class, visible));
+        model.addAttribute(
+                "regionChanges",
+                commands.permits(ApplyRegionChanges.class, visible) ? regionChanges.of(initiative) : List.of());
         ListExport.offer(model, "participants", all)
                 .column("firm", it -> it.firm().name())
                 .column("chain-link", it -> it.chainLink())

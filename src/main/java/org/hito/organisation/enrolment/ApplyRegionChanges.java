@@ -1,0 +1,87 @@
+package org.hito.organisation.enrolment;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeLocks;
+import org.hito.initiative.TeamRole;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ChainLink;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.Notices;
+import org.jspecify.annotations.Nullable;
+
+/** Applies all verdicts that a change of the region has outdated. It drops no firm that takes part. */
+@CommandRoute(
+        name = "apply-region-changes",
+        summary = "Apply the verdicts that changed with the community's region; for the director",
+        page = "/initiatives/{id}/region-changes",
+        notice = "region.applied",
+        back = "/initiatives/{id}/enrolments",
+        errors = CommandRoute.Errors.ALL)
+public class ApplyRegionChanges implements ButtonCommand<Initiative, ApplyRegionChanges.AppliedVerdicts> {
+
+    public record AppliedVerdicts(List<RegionChanges.ChangedVerdict> items) {}
+
+    private final RegionChanges changes;
+    private final Admission admission;
+    private final CorrectedFirm enrolled;
+    private final ActorRegister register;
+    private final InitiativeAccess access;
+    private final InitiativeLocks locks;
+    private final Notices notices;
+
+    ApplyRegionChanges(
+            RegionChanges changes,
+            Admission admission,
+            CorrectedFirm enrolled,
+            ActorRegister register,
+            InitiativeAccess access,
+            InitiativeLocks locks,
+            Notices notices) {
+        this.changes = changes;
+        this.admission = admission;
+        this.enrolled = enrolled;
+        this.register = register;
+        this.access = access;
+        this.locks = locks;
+        this.notices = notices;
+    }
+
+    @Override
+    public Permission permission(Initiative initiative) {
+        return access.permission(initiative, TeamRole.DIRECTOR)
+                .and(initiative.status().work());
+    }
+
+    @Override
+    public AppliedVerdicts execute(Initiative initiative) {
+        UUID id = initiative.id();
+        locks.lock(id);
+        List<RegionChanges.Change> all = changes.changes(id);
+        Map<UUID, @Nullable ChainLink> toJudge = new HashMap<>();
+        for (RegionChanges.Change it : all) {
+            if (it.enrolment().takesPart()) {
+                enrolled.review(it.enrolment(), it.evaluation());
+            } else {
+                toJudge.put(it.firm().id(), it.link());
+            }
+        }
+        admission.ask(id, toJudge);
+        for (RegionChanges.Change it : all) {
+            // A firm that was proposed and rejected is not yet among the initiative's organisations.
+            ChainLink link = it.link();
+            if (!it.enrolment().takesPart() && it.after() == EnrolmentStatus.ENROLLED && link != null) {
+                register.enrol(id, it.firm(), link);
+            }
+        }
+        notices.withdraw(RegionChanges.NOTICE, id, Map.of());
+        return new AppliedVerdicts(
+                all.stream().map(RegionChanges.Change::verdict).toList());
+    }
+}

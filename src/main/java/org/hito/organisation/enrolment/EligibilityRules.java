@@ -1,0 +1,34 @@
+package org.hito.organisation.enrolment;
+
+import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.Organisation;
+import org.hito.workflow.engine.Decisions;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The eligibility table together with the region that it reads. */
+@Component
+class EligibilityRules {
+
+    /** The rules at one moment, for evaluating several firms. */
+    record Current(Decisions.Table table, Region region) {
+
+        Decisions.Evaluation evaluate(
+                Organisation firm, @Nullable ChainLink link, AdmissionTable.@Nullable Elsewhere elsewhere) {
+            return table.evaluate(
+                    Eligibility.inputs(firm, link, elsewhere == null ? 0 : elsewhere.initiatives(), region));
+        }
+    }
+
+    private final Decisions decisions;
+    private final RegionSetting region;
+
+    EligibilityRules(Decisions decisions, RegionSetting region) {
+        this.decisions = decisions;
+        this.region = region;
+    }
+
+    Current current() {
+        return new Current(decisions.latest(Eligibility.DECISION), region.current());
+    }
+}

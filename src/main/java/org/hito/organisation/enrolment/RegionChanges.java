@@ -1,0 +1,163 @@
+package org.hito.organisation.enrolment;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.identity.community.SettingChanged;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamRole;
+import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.Organisations;
+import org.hito.workflow.engine.Decisions;
+import org.hito.workflow.task.Notices;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** Finds the firms whose verdict was given under another region than today's, and notifies their directors. */
+@Component
+public class RegionChanges {
+
+    static final String NOTICE = "region.changed";
+
+    /**
+     * @param before the stored status
+     * @param after the status that applying the change gives. A firm that takes part becomes TO_DECIDE at worst
+     */
+    public record ChangedVerdict(
+            UUID organisation,
+            String firm,
+            @Nullable String municipality,
+            EnrolmentStatus before,
+            EnrolmentStatus after) {}
+
+    record Change(
+            Enrolment enrolment,
+            Organisation firm,
+            @Nullable ChainLink link,
+            Decisions.Evaluation evaluation,
+            EnrolmentStatus after) {
+
+        ChangedVerdict verdict() {
+            return new ChangedVerdict(firm.id(), firm.name(), firm.municipality(), enrolment.status(), after);
+        }
+    }
+
+    private final EnrolmentTable enrolments;
+    private final AdmissionTable table;
+    private final Organisations organisations;
+    private final EligibilityRules eligibility;
+    private final RegionSetting setting;
+    private final Initiatives initiatives;
+    private final Notices notices;
+
+    RegionChanges(
+            EnrolmentTable enrolments,
+            AdmissionTable table,
+            Organisations organisations,
+            EligibilityRules eligibility,
+            RegionSetting setting,
+            Initiatives initiatives,
+            Notices notices) {
+        this.enrolments = enrolments;
+        this.table = table;
+        this.organisations = organisations;
+        this.eligibility = eligibility;
+        this.setting = setting;
+        this.initiatives = initiatives;
+        this.notices = notices;
+    }
+
+    /** By firm name. The caller checks the permission. */
+    public List<ChangedVerdict> of(UUID initiative) {
+        return changes(initiative).stream().map(Change::verdict).toList();
+    }
+
+    List<Change> changes(UUID initiative) {
+        if (!setting.isApplied()) {
+            return List.of();
+        }
+        EligibilityRules.Current rules = eligibility.current();
+        Map<UUID, Enrolment> last = enrolments.last(initiative);
+        List<Organisation> moved = organisations.firms(last.keySet()).stream()
+                .filter(it ->
+                        crossed(rules.region(), it.municipality(), excluded(Objects.requireNonNull(last.get(it.id())))))
+                .sorted(Comparator.comparing(Organisation::name))
+                .toList();
+        Map<UUID, AdmissionTable.Elsewhere> elsewhere = moved.isEmpty()
+                ? Map.of()
+                : table.elsewhere(
+                        initiative, moved.stream().map(Organisation::id).toList());
+        return moved.stream()
+                .flatMap(it ->
+                        change(rules, it, Objects.requireNonNull(last.get(it.id())), elsewhere.get(it.id())).stream())
+                .toList();
+    }
+
+    private static Optional<Change> change(
+            EligibilityRules.Current rules,
+            Organisation firm,
+            Enrolment enrolment,
+            AdmissionTable.@Nullable Elsewhere elsewhere) {
+        ChainLink link = Participation.link(firm, enrolment);
+        Decisions.Evaluation evaluation = rules.evaluate(firm, link, elsewhere);
+        List<String> reasons = Eligibility.reasons(evaluation);
+        if (reasons.contains(Eligibility.OUTSIDE_REGION) == excluded(enrolment)) {
+            return Optional.empty();
+        }
+        if (enrolment.takesPart()) {
+            EnrolmentStatus after =
+                    enrolment.checked(reasons, evaluation.reference()).status();
+            return enrolment.isOutdatedBy(reasons)
+                    ? Optional.of(new Change(enrolment, firm, link, evaluation, after))
+                    : Optional.empty();
+        }
+        return Admission.asked(enrolment)
+                ? Optional.of(new Change(
+                        enrolment, firm, link, evaluation, Admission.status(Admission.reasons(evaluation, elsewhere))))
+                : Optional.empty();
+    }
+
+    private static boolean excluded(Enrolment enrolment) {
+        return enrolment.reasons().contains(Eligibility.OUTSIDE_REGION);
+    }
+
+    private static boolean crossed(Region region, @Nullable String municipality, boolean excluded) {
+        return municipality != null && !municipality.isBlank() && region.contains(municipality) == excluded;
+    }
+
+    @EventListener
+    void on(SettingChanged changed) {
+        if (!changed.setting().equals(RegionSetting.NAME)) {
+            return;
+        }
+        Region region = setting.current();
+        notices.withdrawAll(NOTICE);
+        table.municipalities().stream()
+                .filter(it -> crossed(region, it.municipality(), it.excluded()))
+                .map(AdmissionTable.Located::initiative)
+                .distinct()
+                .forEach(this::notifyDirector);
+    }
+
+    private void notifyDirector(UUID initiative) {
+        int count = changes(initiative).size();
+        if (count > 0) {
+            notices.put(
+                    List.of(Notices.key(TeamRole.DIRECTOR.modelName(), initiative)),
+                    NOTICE,
+                    Map.of(
+                            "name",
+                            initiatives.get(initiative).name(),
+                            "count",
+                            count,
+                            "path",
+                            "/initiatives/" + initiative + "/enrolments"),
+                    initiative);
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package org.hito.organisation.enrolment;
+
+import org.hito.identity.community.FirstStep;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
+
+/** Asks a new community for its region. */
+@Configuration(proxyBeanMethods = false)
+class RegionSetupStep {
+
+    @Bean
+    @Order(3)
+    FirstStep setRegion(RegionSetting region) {
+        return new FirstStep.Simple(
+                "REGION",
+                "/community#REGION-field",
+                true,
+                () -> !region.current().isUnrestricted() || !region.isApplied());
+    }
+}

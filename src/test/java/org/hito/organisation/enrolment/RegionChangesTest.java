@@ -1,0 +1,198 @@
+package org.hito.organisation.enrolment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.camunda.bpm.engine.RepositoryService;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.organisation.register.ActorFacts;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ChainLink;
+import org.hito.organisation.register.FirmSize;
+import org.hito.platform.TaxId;
+import org.hito.testing.Api;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.hito.testing.HonestActs;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
+
+@HitoTest
+class RegionChangesTest extends HonestActs {
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    ActorRegister register;
+
+    @Autowired
+    RepositoryService engine;
+
+    private Api api;
+    private UUID admin;
+
+    @BeforeEach
+    void connect() {
+        api = new Api(mvc, as);
+        admin = scene.person("admin", "ADMINISTRATOR");
+    }
+
+    RegionChangesTest() {
+        super("organisation", "enrolment");
+    }
+
+    @Test
+    void theDirectorAppliesAllChangedVerdictsInOneStepAndNoFirmIsDropped() {
+        api.setting(admin, "REGION", "");
+        Stage stage = scene.registered();
+        String path = "/api/initiatives/" + stage.initiative();
+        name(stage, "Pereira");
+        api.setting(admin, "REGION", "Pereira");
+        name(stage, "Manizales");
+        name(stage, "Neira");
+        name(stage, "Cali");
+        assertThat(standings(stage))
+                .containsOnly(
+                        entry("Pereira", "PARTICIPANT"),
+                        entry("Manizales", "NOT_ADMITTED"),
+                        entry("Neira", "NOT_ADMITTED"),
+                        entry("Cali", "NOT_ADMITTED"));
+
+        api.setting(admin, "REGION", "MANIZALES\nneira");
+
+        assertThat(standings(stage)).containsEntry("Pereira", "PARTICIPANT").containsEntry("Neira", "NOT_ADMITTED");
+        assertThat(api.get(stage.director(), path + "/region-changes").path("items"))
+                .extracting(it -> it.path("municipality").asString() + " "
+                        + it.path("after").asString())
+                .containsExactly("Manizales ENROLLED", "Neira ENROLLED", "Pereira TO_DECIDE");
+        assertThat(api.page(stage.director(), "/")).contains("La región de la comunidad cambió");
+        api.call(404, admin, "POST " + path + "/region-changes", null);
+
+        assertThat(api.call(200, stage.director(), "POST " + path + "/region-changes", null)
+                        .path("items"))
+                .hasSize(3);
+
+        assertThat(standings(stage))
+                .containsOnly(
+                        entry("Pereira", "TO_DECIDE"),
+                        entry("Manizales", "PARTICIPANT"),
+                        entry("Neira", "PARTICIPANT"),
+                        entry("Cali", "NOT_ADMITTED"));
+        assertThat(api.get(stage.director(), path + "/region-changes").path("items"))
+                .isEmpty();
+        assertThat(api.page(stage.director(), "/")).doesNotContain("La región de la comunidad cambió");
+
+        api.setting(admin, "REGION", "");
+        api.call(200, stage.director(), "POST " + path + "/region-changes", null);
+        assertThat(standings(stage).values()).containsOnly("PARTICIPANT");
+    }
+
+    @Test
+    void aProposalThatTheOldRegionRejectedIsAdmittedWithoutBeingMadeAgain() {
+        api.setting(admin, "REGION", "Salamina");
+        Stage stage = scene.registered();
+        String path = "/api/initiatives/" + stage.initiative();
+        String taxId = new TaxId("890555124").toString();
+        api.call(
+                201,
+                stage.director(),
+                "POST /api/actors",
+                Map.of(
+                        "data",
+                        Map.of(
+                                "name",
+                                "Sombreros del Norte",
+                                "taxId",
+                                taxId,
+                                "kind",
+                                "FIRM",
+                                "chainLinks",
+                                List.of("MACHINERY"),
+                                "constituted",
+                                true,
+                                "municipality",
+                                "Aguadas")));
+        api.call(
+                201,
+                stage.director(),
+                "POST " + path + "/enrolments",
+                Map.of("data", Map.of("taxId", taxId, "chainLink", "MACHINERY", "why", "Fabrica telares")));
+
+        api.setting(admin, "REGION", "Aguadas");
+        api.call(200, stage.director(), "POST " + path + "/region-changes", null);
+
+        assertThat(standings(stage)).containsOnly(entry("Aguadas", "PARTICIPANT"));
+    }
+
+    @Test
+    void aRegionalTableWithItsOwnListDecidesAndTheSettingsPageSaysSo() throws IOException {
+        assertThat(api.page(admin, "/community")).doesNotContain("su propia tabla");
+        String deployment = engine.createDeployment()
+                .addString(
+                        "firm-eligibility.dmn",
+                        Files.readString(
+                                Path.of("src/test/resources/released/279c79ee/region/bpmn/actor/firm-eligibility.dmn")))
+                .deploy()
+                .getId();
+        try {
+            api.setting(admin, "REGION", "Marmato");
+            Stage stage = scene.registered();
+            name(stage, "Marmato");
+            name(stage, "Envigado");
+
+            assertThat(standings(stage))
+                    .containsOnly(entry("Marmato", "NOT_ADMITTED"), entry("Envigado", "PARTICIPANT"));
+            assertThat(api.get(stage.director(), "/api/initiatives/" + stage.initiative() + "/region-changes")
+                            .path("items"))
+                    .isEmpty();
+            assertThat(api.page(admin, "/community")).contains("su propia tabla");
+        } finally {
+            engine.deleteDeployment(deployment, true);
+        }
+    }
+
+    private void name(Stage stage, String municipality) {
+        ActorFacts firm = new ActorFacts(
+                "Telares de " + municipality,
+                ActorKind.FIRM,
+                ChainLink.MACHINERY,
+                FirmSize.SMALL,
+                null,
+                municipality,
+                null,
+                null,
+                true);
+        scene.as(
+                stage.director(),
+                () -> scene.inTransaction(() -> {
+                    register.tell(stage.initiative(), List.of(firm));
+                    return firm;
+                }));
+    }
+
+    private Map<String, String> standings(Stage stage) {
+        return api.get(stage.director(), "/api/initiatives/" + stage.initiative() + "/actors")
+                .path("items")
+                .valueStream()
+                .collect(Collectors.toMap(it -> it.at("/actor/municipality").asString(), it -> it.path("standing")
+                        .asString()));
+    }
+}
