@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.core.io.ClassPathResource;
@@ -23,21 +24,32 @@ import tools.jackson.databind.node.ObjectNode;
 class ArrivalExample {
 
     private static final String FILE = "arrival/example.json";
+
+    /** Rows of the template that earlier releases handed out. */
+    private static final String EARLIER = "arrival/earlier-example.json";
+
     private static final String INVENTED = "ejemplo";
     private static final int MONTHS_A_PHASE = 3;
 
     private final CommunityCalendar calendar;
     private final ObjectNode told;
+    private final ObjectNode earlier;
     private final Set<String> invented = new HashSet<>();
 
     ArrivalExample(CommunityCalendar calendar, JsonMapper json) {
         this.calendar = calendar;
-        try (InputStream file = new ClassPathResource(FILE).getInputStream()) {
-            this.told = (ObjectNode) json.readTree(file);
+        this.told = load(json, FILE);
+        this.earlier = load(json, EARLIER);
+        gather(told);
+        gather(earlier);
+    }
+
+    private static ObjectNode load(JsonMapper json, String resource) {
+        try (InputStream file = new ClassPathResource(resource).getInputStream()) {
+            return (ObjectNode) json.readTree(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        gather(told);
     }
 
     private void gather(JsonNode from) {
@@ -73,7 +85,9 @@ class ArrivalExample {
         Map<String, List<String>> answers = row.stream()
                 .filter(CellAnswer::filled)
                 .collect(Collectors.toMap(it -> it.source().field().key(), CellAnswer::values));
-        return told.path(part.list()).valueStream().anyMatch(it -> answers.equals(parameters(it)));
+        return Stream.of(told, earlier)
+                .flatMap(it -> it.path(part.list()).valueStream())
+                .anyMatch(it -> answers.equals(parameters(it)));
     }
 
     private static Map<String, List<String>> parameters(JsonNode row) {
