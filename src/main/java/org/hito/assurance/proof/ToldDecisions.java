@@ -95,7 +95,7 @@ class ToldDecisions {
         return new ToldDecision(
                 last.round(),
                 last.item(),
-                bodies.get(last.body()).name(),
+                bodies.get(last.body()).nameAt(last.at()),
                 last.title(),
                 last.at(),
                 last.status(),

@@ -4,6 +4,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -128,16 +129,16 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
             ofInitiative.mustTake(initiative, kind);
         }
         Instant now = clock.instant();
-        Body body = new Body(UUID.randomUUID(), kind, name.strip(), rule, 1, initiative, demo);
+        Body body = new Body(UUID.randomUUID(), kind, name.strip(), rule, 1, initiative, demo, now, List.of(), null);
         try {
-            table.add(body, now);
+            table.add(body);
         } catch (DuplicateKeyException e) {
             throw StateMoved.slip("problem.body-exists", name);
         }
         versions.add(new RuleVersion(body.id(), 1, calendar.dayOf(now), rule, currentActor.person(), now));
         trail.added(body, calendar.dayOf(now));
         if (initiative != null) {
-            ofInitiative.hand(initiative, body);
+            ofInitiative.assign(initiative, body, null);
         }
         return body;
     }

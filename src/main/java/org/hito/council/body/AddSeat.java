@@ -58,7 +58,7 @@ public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
 
     @Override
     public Permission permission(Body body) {
-        return administration.permission();
+        return administration.permission().and(body.active());
     }
 
     @Override
@@ -85,7 +85,7 @@ public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
             throw new StateMoved("problem.nine-advisers", ADVISERS);
         }
         UUID firm = body.kind() == BodyKind.ADVISORY_COUNCIL ? firms.mustTake(body, institution, seats) : null;
-        int ordinal = seats.stream().mapToInt(Seat::ordinal).max().orElse(0) + 1;
+        int ordinal = table.nextOrdinal(body.id());
         Seat seat = Seat.vacant(body.id(), ordinal, position, institution.strip(), sector, firm);
         table.add(seat);
         trail.added(seat);

@@ -2,6 +2,7 @@ package org.hito.council.body;
 
 import java.time.LocalDate;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.identity.SeatsOfPerson;
+import org.hito.identity.community.CommunitySettings;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.past.Past;
@@ -21,23 +23,35 @@ public class Bodies implements SeatsOfPerson {
     private final BodyTable table;
     private final CommunityCalendar calendar;
     private final Past past;
+    private final CommunitySettings settings;
 
-    Bodies(BodyTable table, CommunityCalendar calendar, Past past) {
+    Bodies(BodyTable table, CommunityCalendar calendar, Past past, CommunitySettings settings) {
         this.table = table;
         this.calendar = calendar;
         this.past = past;
+        this.settings = settings;
     }
 
     public List<Body> all() {
         return ReadOnce.read(new All(), () -> table.all(calendar.today()));
     }
 
-    /** The id of the community's promoter council, if it has one. */
+    /** The council that receives new initiatives and model releases: the chosen one, or else the first that was created. */
     public Optional<UUID> communityCouncil() {
+        List<UUID> candidates = communityCouncils().stream().map(Body::id).toList();
+        return settings.stored(PromoterCouncilSetting.NAME)
+                .map(UUID::fromString)
+                .filter(candidates::contains)
+                .or(() -> candidates.stream().findFirst());
+    }
+
+    /** The active promoter councils that belong to no single initiative, oldest first. */
+    public List<Body> communityCouncils() {
         return all().stream()
-                .filter(it -> it.kind() == BodyKind.PROMOTER_COUNCIL && it.initiative() == null)
-                .map(Body::id)
-                .findFirst();
+                .filter(it -> it.kind() == BodyKind.PROMOTER_COUNCIL && it.initiative() == null && !it.retired())
+                .sorted(Comparator.comparing(Body::createdAt)
+                        .thenComparing(it -> it.id().toString()))
+                .toList();
     }
 
     public Body get(UUID id) {

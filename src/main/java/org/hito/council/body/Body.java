@@ -1,13 +1,20 @@
 package org.hito.council.body;
 
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
 import java.util.UUID;
 import org.hito.council.rule.CouncilRule;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A council or committee with the rule that holds today, which its next rounds will freeze.
  *
  * @param initiative the one that it belongs to, or null for a body of the community
+ * @param formerNames oldest first
+ * @param retiredOn null while the body is active
  */
 public record Body(
         UUID id,
@@ -16,10 +23,33 @@ public record Body(
         CouncilRule rule,
         int ruleVersion,
         @Nullable UUID initiative,
-        boolean demo) {
+        boolean demo,
+        Instant createdAt,
+        List<FormerName> formerNames,
+        @Nullable LocalDate retiredOn) {
+
+    /** @param until the last moment at which the body had this name */
+    public record FormerName(String name, Instant until) {}
 
     /** An advisory council meets and recommends, but never votes. */
     public boolean advisory() {
         return kind == BodyKind.ADVISORY_COUNCIL;
+    }
+
+    public boolean retired() {
+        return retiredOn != null;
+    }
+
+    /** The name that the body had at a moment, or its current name if the moment is null. */
+    public String nameAt(@Nullable Instant moment) {
+        return formerNames.stream()
+                .filter(it -> moment != null && !it.until().isBefore(moment))
+                .map(FormerName::name)
+                .findFirst()
+                .orElse(name);
+    }
+
+    Permission active() {
+        return Permission.granted().unless(retired(), () -> new StateMoved("problem.body-retired", name));
     }
 }

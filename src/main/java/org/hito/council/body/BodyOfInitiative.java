@@ -8,20 +8,24 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeBodies;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.BadInput;
+import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Hands an initiative a body of its own: a promoter council instead of that of the community, or its advisory council. */
+/** Assigns an initiative its promoter council or its advisory council. */
 @Component
 class BodyOfInitiative {
 
-    private final RoundsUnderWay rounds;
+    private final PendingMatters pending;
     private final Initiatives initiatives;
+    private final CouncilChangeNotices notices;
     private final Trail trail;
 
-    BodyOfInitiative(RoundsUnderWay rounds, Initiatives initiatives, Trail trail) {
-        this.rounds = rounds;
+    BodyOfInitiative(PendingMatters pending, Initiatives initiatives, CouncilChangeNotices notices, Trail trail) {
+        this.pending = pending;
         this.initiatives = initiatives;
+        this.notices = notices;
         this.trail = trail;
     }
 
@@ -30,20 +34,32 @@ class BodyOfInitiative {
         if (kind == BodyKind.ADVISORY_COUNCIL && initiative.advisoryBody() != null) {
             throw new StateMoved("problem.advisory-council-exists", initiative.name());
         }
-        if (kind == BodyKind.PROMOTER_COUNCIL && rounds.anyOpen(id)) {
-            throw new StateMoved("problem.rounds-open");
+        if (kind == BodyKind.PROMOTER_COUNCIL) {
+            movable(initiative).require();
         }
     }
 
-    /** The next submission goes before a new promoter council; a committee changes nothing. */
-    void hand(UUID id, Body body) {
+    /** Nobody can avoid a council's verdict by taking the matter to another council. */
+    Permission movable(Initiative initiative) {
+        UUID council = initiative.body();
+        return Permission.granted()
+                .unless(
+                        council != null && pending.ofInitiative(initiative.id(), council),
+                        () -> new StateMoved("problem.rounds-open"));
+    }
+
+    /** The next submission goes to the new promoter council. A committee changes nothing. */
+    void assign(UUID id, Body body, @Nullable String grounds) {
         if (body.kind() == BodyKind.COMMITTEE) {
             return;
         }
         Initiative now = initiatives.change(id, initiative -> {
-            if (body.kind() == BodyKind.ADVISORY_COUNCIL) {
+            if (body.advisory()) {
                 initiative.advisedBy(body.id());
             } else {
+                // Checked again under the initiative's lock, which a submission also takes.
+                movable(initiative).require();
+                notices.send(initiative, initiative.body(), body.id(), grounds);
                 initiative.decidedBy(body.id());
             }
             return initiative;
@@ -52,6 +68,6 @@ class BodyOfInitiative {
                 .with("body", body.id().toString())
                 .with("name", body.name())
                 .with("bodyKind", body.kind().name());
-        trail.record(InitiativeBodies.told(named, now));
+        trail.record(InitiativeBodies.told(grounds == null ? named : named.with("grounds", grounds), now));
     }
 }

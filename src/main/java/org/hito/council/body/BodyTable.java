@@ -1,7 +1,6 @@
 package org.hito.council.body;
 
 import java.sql.Timestamp;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -30,7 +29,7 @@ public class BodyTable {
             SELECT s.id, s.body, s.ordinal,
               CASE WHEN c.seat IS NULL THEN s.position WHEN c.seat = s.id THEN 'CHAIR' ELSE 'MEMBER' END AS position, s.institution, s.sector, s.firm, t.holder, t.since, t.until, t.post,
               u.person AS substitute_person, u.since AS substitute_since, u.until AS substitute_until
-            FROM council_seat s
+            FROM (SELECT * FROM council_seat WHERE retired_on IS NULL OR retired_on > :day) s
             LEFT JOIN LATERAL (SELECT seat, until FROM council_chair WHERE body = s.body AND since <= :day AND (until IS NULL OR until >= since)
               ORDER BY since DESC LIMIT 1) c ON c.until IS NULL OR c.until >= :day
             LEFT JOIN council_tenure t ON t.seat = s.id AND t.since <= :day AND (t.until IS NULL OR t.until >= :day)
@@ -50,7 +49,9 @@ public class BodyTable {
 
     private static final String BODIES =
             """
-            SELECT b.*, v.rule, v.version AS rule_version FROM council_body b CROSS JOIN LATERAL (
+            SELECT b.id, b.kind, b.name, b.initiative, b.demo, b.created_at, coalesce(b.former_names, '[]') AS former_names, b.retired_on,
+              v.rule, v.version AS rule_version
+            FROM council_body b CROSS JOIN LATERAL (
               SELECT rule, version FROM council_rule WHERE body = b.id AND (holds_from <= :day OR version = 1)
               ORDER BY version DESC LIMIT 1) v
             """;
@@ -156,14 +157,14 @@ public class BodyTable {
                 .optional();
     }
 
-    void add(Body body, Instant now) {
+    void add(Body body) {
         jdbc.sql("INSERT INTO council_body (id, kind, name, initiative, demo, created_at) VALUES (?, ?, ?, ?, ?, ?)")
                 .param(body.id())
                 .param(body.kind().name())
                 .param(body.name())
                 .param(body.initiative())
                 .param(body.demo())
-                .param(Timestamp.from(now))
+                .param(Timestamp.from(body.createdAt()))
                 .update();
     }
 
@@ -178,6 +179,41 @@ public class BodyTable {
                 .param(seat.sector().name())
                 .param(seat.firm())
                 .update();
+    }
+
+    /** @param formerNames as JSON */
+    void rename(UUID body, String name, String formerNames) {
+        jdbc.sql("UPDATE council_body SET name = ?, former_names = ? WHERE id = ?")
+                .params(name, formerNames, body)
+                .update();
+    }
+
+    /** @param day null makes the body active again */
+    void retire(UUID body, @Nullable LocalDate day) {
+        jdbc.sql("UPDATE council_body SET retired_on = ? WHERE id = ?")
+                .param(day)
+                .param(body)
+                .update();
+    }
+
+    void renameSeat(UUID seat, String institution, Sector sector) {
+        jdbc.sql("UPDATE council_seat SET institution = ?, sector = ? WHERE id = ?")
+                .params(institution, sector.name(), seat)
+                .update();
+    }
+
+    void retireSeat(UUID seat, LocalDate day) {
+        jdbc.sql("UPDATE council_seat SET retired_on = ? WHERE id = ?")
+                .params(day, seat)
+                .update();
+    }
+
+    /** Retired seats keep their numbers. */
+    int nextOrdinal(UUID body) {
+        return jdbc.sql("SELECT coalesce(max(ordinal), 0) + 1 FROM council_seat WHERE body = ?")
+                .param(body)
+                .query(Integer.class)
+                .single();
     }
 
     /** The seat chairs the body from that day on; a later election for the same day holds. */

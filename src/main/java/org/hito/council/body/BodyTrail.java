@@ -1,6 +1,8 @@
 package org.hito.council.body;
 
 import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
@@ -13,6 +15,14 @@ import org.springframework.stereotype.Component;
 /** What the trail keeps of a body: its seats, who held them, and its rule. */
 @Component
 class BodyTrail {
+
+    static final String RENAMED = "council.body-renamed";
+    static final String RETIRED = "council.body-retired";
+    static final String REINSTATED = "council.body-reinstated";
+    static final String SEAT_RENAMED = "council.seat-renamed";
+    static final String SEAT_RETIRED = "council.seat-retired";
+    static final String RETIRED_ON = "retiredOn";
+    static final String FORMER_NAMES = "formerNames";
 
     private final Trail trail;
 
@@ -30,6 +40,37 @@ class BodyTrail {
                 .with("version", 1)
                 .with("from", from.toString())
                 .with("rule", RuleFields.of(body.rule())));
+    }
+
+    void renamed(Body before, String name, List<Map<String, String>> formerNames) {
+        trail.record(of(before.id(), RENAMED)
+                .with("name", name)
+                .with("kind", before.kind().name())
+                .with("formerName", before.name())
+                .with(FORMER_NAMES, formerNames));
+    }
+
+    void retired(Body body, LocalDate day, String grounds) {
+        trail.record(of(body.id(), RETIRED)
+                .with("name", body.name())
+                .with(RETIRED_ON, day.toString())
+                .with("grounds", grounds));
+    }
+
+    void reinstated(Body body) {
+        trail.record(of(body.id(), REINSTATED).with("name", body.name()));
+    }
+
+    void renamed(Seat before, String institution, Sector sector) {
+        trail.record(of(before.body(), SEAT_RENAMED)
+                .with("seat", before.id().toString())
+                .with("institution", institution)
+                .with("sector", sector.name())
+                .with("formerName", before.institution()));
+    }
+
+    void retired(Seat seat, LocalDate day, String grounds) {
+        trail.record(seat(seat, SEAT_RETIRED).with(RETIRED_ON, day.toString()).with("grounds", grounds));
     }
 
     void ruleChanged(Body body, CouncilRule before, RuleVersion next) {

@@ -57,8 +57,8 @@ class FirstCouncil {
     }
 
     private static Optional<Body> promoters(Bodies bodies) {
-        return bodies.all().stream()
-                .filter(it -> it.kind() == BodyKind.PROMOTER_COUNCIL)
-                .findFirst();
+        return bodies.communityCouncil().map(bodies::get).or(() -> bodies.all().stream()
+                .filter(it -> it.kind() == BodyKind.PROMOTER_COUNCIL && !it.retired())
+                .findFirst());
     }
 }

@@ -106,6 +106,7 @@ public class GiveSeat
 
     /** The caller checks the permission. */
     void give(SeatContext locked, UUID holder, LocalDate since, @Nullable FirmPost post) {
+        locked.body().active().require();
         UUID seatId = locked.seat().id();
         if (locked.body().kind() == BodyKind.ADVISORY_COUNCIL) {
             if (post == null) {

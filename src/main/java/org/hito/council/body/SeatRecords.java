@@ -65,7 +65,12 @@ class SeatRecords implements RecordDeclaration {
                         "council.seat-given",
                         "council.seat-taken",
                         "council.substitute-given",
-                        "council.substitute-taken")
+                        "council.substitute-taken",
+                        BodyTrail.RENAMED,
+                        BodyTrail.RETIRED,
+                        BodyTrail.REINSTATED,
+                        BodyTrail.SEAT_RENAMED,
+                        BodyTrail.SEAT_RETIRED)
                 .retainedAs(DECISIONS)
                 .page("/bodies/{id}")
                 .linkedBy("body", 180, bodies::get)
@@ -98,16 +103,37 @@ class SeatRecords implements RecordDeclaration {
 
     private List<Comparison> comparisons() {
         return List.of(
-                // later entries repeat what the table said by then, so that only the first proves anything
+                // Other entries only repeat what the table held at their time.
+                new Comparison(
+                        SEAT,
+                        Set.of("council.seat-added", BodyTrail.SEAT_RENAMED),
+                        List.of(SEAT),
+                        List.of(INSTITUTION, "sector"),
+                        Match.LAST,
+                        ofBody("SELECT id AS seat, body, institution, sector FROM council_seat")),
                 new Comparison(
                                 SEAT,
                                 Set.of("council.seat-added"),
                                 List.of(SEAT),
-                                List.of(INSTITUTION, "sector", "position", "firm"),
-                                Match.LAST,
-                                ofBody(
-                                        "SELECT id AS seat, body, institution, sector, position, firm FROM council_seat"))
+                                List.of("position", "firm"),
+                                Match.COPY,
+                                ofBody("SELECT id AS seat, body, position, firm FROM council_seat"))
                         .since("firm"),
+                laterValue(
+                        SEAT,
+                        Set.of("council.seat-added", BodyTrail.SEAT_RETIRED),
+                        BodyTrail.RETIRED_ON,
+                        "SELECT id AS seat, body, retired_on AS \"retiredOn\" FROM council_seat"),
+                laterValue(
+                        "body",
+                        Set.of("council.body-added", BodyTrail.RETIRED, BodyTrail.REINSTATED),
+                        BodyTrail.RETIRED_ON,
+                        "SELECT id AS body, retired_on AS \"retiredOn\" FROM council_body"),
+                laterValue(
+                        "body",
+                        Set.of("council.body-added", BodyTrail.RENAMED),
+                        BodyTrail.FORMER_NAMES,
+                        "SELECT id AS body, former_names AS \"formerNames:json\" FROM council_body"),
                 new Comparison(
                                 SEAT,
                                 Set.of(GIVEN),
@@ -195,7 +221,7 @@ class SeatRecords implements RecordDeclaration {
                         .since(UNTIL),
                 new Comparison(
                                 "body",
-                                Set.of("council.body-added"),
+                                Set.of("council.body-added", BodyTrail.RENAMED),
                                 List.of("body"),
                                 List.of("name", "kind"),
                                 Match.LAST,
@@ -242,6 +268,19 @@ class SeatRecords implements RecordDeclaration {
                         WHERE t.%1$s IS NOT NULL ORDER BY t.since
                         """
                                 .formatted(end)));
+    }
+
+    /** A column that is null until an entry sets it. */
+    private Comparison laterValue(String record, Set<String> events, String field, String query) {
+        return new Comparison(
+                        record,
+                        events,
+                        List.of(record),
+                        List.of(field),
+                        Match.COPY,
+                        ofBody(query),
+                        (event, value) -> value == null ? Comparison.NOTHING : value)
+                .since(field);
     }
 
     private Rows ofBody(String query) {

@@ -27,7 +27,7 @@ class VacantSeats implements SeatsToFill {
     @Override
     public List<VacantSeat> vacant() {
         return bodies.all().stream()
-                .filter(it -> it.kind() != BodyKind.ADVISORY_COUNCIL)
+                .filter(it -> !it.advisory() && !it.retired())
                 .flatMap(body -> bodies.seats(body.id()).stream()
                         .filter(it -> it.holder() == null)
                         .map(it -> new VacantSeat(

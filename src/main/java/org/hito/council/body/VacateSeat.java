@@ -59,4 +59,12 @@ public class VacateSeat implements ButtonCommand<SeatContext, Body> {
         events.publishEvent(new SeatsChanged(context.body().id()));
         return context.body();
     }
+
+    /** Ends the terms of the holder and of the substitute, if there are any. The caller checks the permission. */
+    void clear(SeatContext context) {
+        Seat seat = context.seat();
+        LocalDate lastDay = context.today().minusDays(1);
+        table.endSubstitute(seat.id(), lastDay).forEach(it -> trail.substituteTaken(seat, it, lastDay));
+        execute(context);
+    }
 }

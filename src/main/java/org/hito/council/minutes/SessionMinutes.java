@@ -45,7 +45,10 @@ final class SessionMinutes {
         parts.add(close());
         parts.add(log.listing());
         return new MinutesText(
-                words.say("title", number(number)), sources.body().name(), parts, log.write());
+                words.say("title", number(number)),
+                sources.body().nameAt(sources.session().ended()),
+                parts,
+                log.write());
     }
 
     /** As text, because a message would add a thousands separator. */

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.council.body.BodyTable;
-import org.hito.council.body.RoundsUnderWay;
 import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.ReaderScope;
@@ -28,7 +27,7 @@ import org.springframework.stereotype.Component;
 
 /** Reads rounds whole. A round that is to change is locked first. */
 @Component
-public class RoundTable implements RoundsUnderWay {
+public class RoundTable {
 
     static final Rows<Item> ITEM = Rows.of(Item.class);
     private static final Rows<Round.Start> START = Rows.of(Round.Start.class);
@@ -310,11 +309,6 @@ public class RoundTable implements RoundsUnderWay {
                 .params(initiative, kind.name())
                 .query(Boolean.class)
                 .single();
-    }
-
-    @Override
-    public boolean anyOpen(UUID initiative) {
-        return !openOf(initiative).isEmpty();
     }
 
     private Optional<Round> read(String sql, UUID id) {

@@ -18,6 +18,11 @@ public interface TaskAside {
 
     List<Section> beside(TaskFacts task);
 
+    /** What the user should know before completing the task, in the user's language. */
+    default List<String> warnings(TaskFacts task) {
+        return List.of();
+    }
+
     /** A page of the module on which the task is better done: what to read and the form together. */
     default Optional<String> elsewhere(TaskFacts task) {
         return Optional.empty();

@@ -39,7 +39,8 @@ public class TaskPage {
             @Nullable String elsewhere,
             Place place,
             boolean guest,
-            List<TaskContext.EarlierStep> earlier) {}
+            List<TaskContext.EarlierStep> earlier,
+            List<String> warnings) {}
 
     /** Whether the reader can work on it: free and MINE can. */
     public enum State {
@@ -119,7 +120,10 @@ public class TaskPage {
                         .orElse(null),
                 place(row),
                 guest,
-                context.of(id));
+                context.of(id),
+                visible.stream()
+                        .flatMap(it -> it.warnings(row.facts()).stream())
+                        .toList());
     }
 
     private List<Models.Next> next(TaskRow row) {

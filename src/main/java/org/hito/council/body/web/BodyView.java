@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param ruleBeyondSeats what the rule asks of the seats held today and they cannot give, in words; usually nothing
  * @param settings the same as it is set
  * @param initiative the one that it belongs to, or null for a body of the community
+ * @param retiredOn null while the body is active
+ * @param communityCouncil whether new initiatives and model releases go to this council
  */
 public record BodyView(
         UUID id,
@@ -32,7 +34,9 @@ public record BodyView(
         CouncilRule settings,
         int ruleVersion,
         @Nullable UUID initiative,
-        boolean demo) {
+        boolean demo,
+        @Nullable LocalDate retiredOn,
+        boolean communityCouncil) {
 
     /**
      * @param person user name of the holder, null for a vacant seat

@@ -77,7 +77,9 @@ public class BodyViews implements ApiView<Body, BodyView> {
                 body.rule(),
                 body.ruleVersion(),
                 body.initiative(),
-                body.demo());
+                body.demo(),
+                body.retiredOn(),
+                bodies.communityCouncil().filter(body.id()::equals).isPresent());
     }
 
     @Override

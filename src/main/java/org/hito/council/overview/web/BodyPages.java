@@ -12,6 +12,7 @@ import org.hito.council.body.Bodies;
 import org.hito.council.body.BodyKind;
 import org.hito.council.body.FirmPost;
 import org.hito.council.body.GiveSubstitute;
+import org.hito.council.body.InitiativesOfBody;
 import org.hito.council.body.Position;
 import org.hito.council.body.Seat;
 import org.hito.council.body.SeatContext;
@@ -76,6 +77,7 @@ class BodyPages {
     private final CommunityCalendar calendar;
     private final SessionSchedule schedule;
     private final Recommendations recommendations;
+    private final InitiativesOfBody served;
 
     BodyPages(
             Bodies bodies,
@@ -95,7 +97,8 @@ class BodyPages {
             Commands commands,
             CommunityCalendar calendar,
             SessionSchedule schedule,
-            Recommendations recommendations) {
+            Recommendations recommendations,
+            InitiativesOfBody served) {
         this.bodies = bodies;
         this.views = views;
         this.rounds = rounds;
@@ -114,6 +117,7 @@ class BodyPages {
         this.calendar = calendar;
         this.schedule = schedule;
         this.recommendations = recommendations;
+        this.served = served;
     }
 
     /** @param called words by which the initiative of a new body is looked for, where there are many */
@@ -173,6 +177,7 @@ class BodyPages {
                         .map(Seat::id)
                         .toList());
         model.addAttribute("able", able());
+        model.addAttribute("served", keeper() ? served.of(body) : List.of());
         model.addAttribute("freeFirms", views.freeFirms(bodies.get(body)));
         model.addAttribute("membersOpen", members.open(body));
         model.addAttribute(

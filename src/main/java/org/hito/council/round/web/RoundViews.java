@@ -87,7 +87,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 .map(round -> round.item().initiative())
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet()));
-        Map<UUID, String> known = bodies.all().stream().collect(Collectors.toMap(Body::id, Body::name));
+        Map<UUID, Body> known = bodies.all().stream().collect(Collectors.toMap(Body::id, it -> it));
         Map<UUID, PersonView> holders = people.all(rounds.stream()
                 .flatMap(round -> round.roll().stream())
                 .flatMap(RollSeat::people)
@@ -112,7 +112,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
     private RoundView view(
             Round round,
             Map<UUID, String> about,
-            Map<UUID, String> known,
+            Map<UUID, Body> known,
             Map<UUID, PersonView> holders,
             RoundStanding reader) {
         Item item = round.item();
@@ -141,7 +141,9 @@ public class RoundViews implements ApiView<Round, RoundView> {
                         item.parties(),
                         reader.successions().earlier().get(item.id()),
                         reader.successions().later().get(item.id())),
-                named(item.body(), known),
+                new RoundView.Named(
+                        item.body(),
+                        Objects.requireNonNull(known.get(item.body())).nameAt(end.at())),
                 round.number(),
                 end.status(),
                 papersClosed ? null : round.text(),

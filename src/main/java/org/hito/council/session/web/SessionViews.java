@@ -98,7 +98,7 @@ class SessionViews {
         int filled = (int) seats.stream().filter(it -> it.holder() != null).count();
         return new SessionView(
                 session.id(),
-                new RoundView.Named(body.id(), body.name()),
+                new RoundView.Named(body.id(), body.nameAt(session.ended())),
                 session.status(),
                 session.mode(),
                 session.place(),

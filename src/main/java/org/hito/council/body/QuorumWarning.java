@@ -1,0 +1,74 @@
+package org.hito.council.body;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.council.rule.Call;
+import org.hito.council.rule.Reason;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Initiatives;
+import org.hito.workflow.task.TaskAside;
+import org.hito.workflow.task.TaskFacts;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Warns on the tasks that submit a matter if the initiative's council cannot reach its quorum. */
+@Component
+class QuorumWarning implements TaskAside {
+
+    private static final Set<String> SUBMISSIONS =
+            Set.of("submit-milestone", "plan-year", "report-year", "formulate-project");
+    private static final Call WRITTEN_VOTE = new Call(false, false);
+
+    private final Initiatives initiatives;
+    private final Bodies bodies;
+    private final People people;
+    private final MessageSource texts;
+
+    QuorumWarning(Initiatives initiatives, Bodies bodies, People people, MessageSource texts) {
+        this.initiatives = initiatives;
+        this.bodies = bodies;
+        this.people = people;
+        this.texts = texts;
+    }
+
+    @Override
+    public List<Section> beside(TaskFacts task) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> warnings(TaskFacts task) {
+        if (!SUBMISSIONS.contains(task.form()) || task.initiative() == null) {
+            return List.of();
+        }
+        return obstacle(initiatives.get(task.initiativeId()))
+                .map(it -> it.in(texts, LocaleContextHolder.getLocale()))
+                .stream()
+                .toList();
+    }
+
+    private Optional<Reason> obstacle(Initiative initiative) {
+        UUID id = initiative.body();
+        if (id == null) {
+            return Optional.of(Reason.of("problem.no-deciding-body"));
+        }
+        Body council = bodies.get(id);
+        List<UUID> holders = bodies.seats(id).stream()
+                .flatMap(it -> Stream.ofNullable(it.holder()))
+                .filter(it -> !initiative.directors().contains(it))
+                .toList();
+        long voters = people.all(holders).values().stream()
+                .filter(it -> it.enabled() && !it.has(Role.ADMINISTRATOR) && !it.has(Role.AUDITOR))
+                .count();
+        int needed = Math.max(1, council.rule().quorumOf(holders.size(), WRITTEN_VOTE));
+        return voters < needed
+                ? Optional.of(Reason.of("council.warning.no-quorum", council.name(), voters, needed))
+                : Optional.empty();
+    }
+}

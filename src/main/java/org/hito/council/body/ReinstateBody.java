@@ -1,0 +1,54 @@
+package org.hito.council.body;
+
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.identity.community.DecideSettings;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/** Makes a retired body active again. Its seats are vacant. */
+@CommandRoute(
+        name = "reinstate-body",
+        summary = "Make a retired body active again",
+        page = "/bodies/{id}/reinstate",
+        notice = "council.body.reinstated",
+        errors = CommandRoute.Errors.ALL)
+public class ReinstateBody implements ButtonCommand<Body, Body> {
+
+    private final Administration administration;
+    private final Bodies bodies;
+    private final BodyTable table;
+    private final BodyTrail trail;
+    private final DecideSettings settings;
+    private final CommunityCalendar calendar;
+
+    ReinstateBody(
+            Administration administration,
+            Bodies bodies,
+            BodyTable table,
+            BodyTrail trail,
+            DecideSettings settings,
+            CommunityCalendar calendar) {
+        this.administration = administration;
+        this.bodies = bodies;
+        this.table = table;
+        this.trail = trail;
+        this.settings = settings;
+        this.calendar = calendar;
+    }
+
+    @Override
+    public Permission permission(Body body) {
+        return administration.permission().unless(!body.retired(), () -> StateMoved.slip("problem.body-not-retired"));
+    }
+
+    @Override
+    public Body execute(Body body) {
+        // An older council would otherwise become the community's council unnoticed.
+        bodies.communityCouncil().ifPresent(it -> settings.pin(PromoterCouncilSetting.NAME));
+        table.retire(body.id(), null);
+        trail.reinstated(body);
+        return table.get(body.id(), calendar.today());
+    }
+}

@@ -1,0 +1,94 @@
+package org.hito.council.body;
+
+import java.time.LocalDate;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
+import org.hito.command.SentGrounds;
+import org.hito.identity.community.CommunitySettings;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/** Retires a body that has nothing left to do, and vacates its seats. Its decisions and minutes stay. */
+@CommandRoute(
+        name = "retire-body",
+        summary = "Retire a body that has no open work",
+        page = "/bodies/{id}/retire",
+        notice = "council.body.retired",
+        errors = CommandRoute.Errors.ALL)
+@Irreversible("confirm.retire-body")
+public class RetireBody implements InputCommand<Body, SentGrounds, Body> {
+
+    private final Administration administration;
+    private final Bodies bodies;
+    private final BodyTable table;
+    private final BodyTrail trail;
+    private final PendingMatters pending;
+    private final InitiativesOfBody initiatives;
+    private final CommunitySettings settings;
+    private final VacateSeat vacate;
+    private final CommunityCalendar calendar;
+
+    RetireBody(
+            Administration administration,
+            Bodies bodies,
+            BodyTable table,
+            BodyTrail trail,
+            PendingMatters pending,
+            InitiativesOfBody initiatives,
+            CommunitySettings settings,
+            VacateSeat vacate,
+            CommunityCalendar calendar) {
+        this.administration = administration;
+        this.bodies = bodies;
+        this.table = table;
+        this.trail = trail;
+        this.pending = pending;
+        this.initiatives = initiatives;
+        this.settings = settings;
+        this.vacate = vacate;
+        this.calendar = calendar;
+    }
+
+    @Override
+    public Permission permission(Body body) {
+        return administration.permission().and(body.active());
+    }
+
+    @Override
+    public Permission precondition(Body body) {
+        boolean ofCommunity =
+                bodies.communityCouncil().filter(body.id()::equals).isPresent();
+        boolean chosen = settings.stored(PromoterCouncilSetting.NAME)
+                .filter(body.id().toString()::equals)
+                .isPresent();
+        return Permission.granted()
+                .unless(
+                        ofCommunity && (chosen || bodies.communityCouncils().size() > 1),
+                        () -> new StateMoved("problem.retire-community-council"))
+                .unless(
+                        initiatives.of(body.id()).stream().findFirst(),
+                        it -> new StateMoved(
+                                body.advisory() ? "problem.retire-advisory-council" : "problem.retire-council-in-use",
+                                it.name()))
+                .unless(
+                        pending.ofCommunity(body.id()) || pending.isSitting(body.id()),
+                        () -> new StateMoved("problem.council-has-matter"))
+                .unless(
+                        pending.hasUnfinishedSessions(body.id()),
+                        () -> new StateMoved("problem.retire-council-sessions"));
+    }
+
+    @Override
+    public Body execute(Body body, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        LocalDate today = calendar.today();
+        table.seats(body.id(), today).forEach(it -> vacate.clear(new SeatContext(it, body, today)));
+        table.retire(body.id(), today);
+        trail.retired(body, today, grounds);
+        return table.get(body.id(), today);
+    }
+}

@@ -1,0 +1,60 @@
+package org.hito.council.body;
+
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
+import org.hito.command.SentGrounds;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+
+/** Removes a seat from a body and ends its holder's term. Earlier votes and minutes keep the seat. */
+@CommandRoute(
+        name = "retire-seat",
+        summary = "Remove a seat from a body",
+        page = "/bodies/{id}/seats/{seat}/retire",
+        notice = "council.seat.retired",
+        errors = CommandRoute.Errors.ALL)
+@Irreversible("confirm.retire-seat")
+public class RetireSeat implements InputCommand<SeatContext, SentGrounds, Body> {
+
+    private final Administration administration;
+    private final BodyTable table;
+    private final BodyTrail trail;
+    private final PendingMatters pending;
+    private final VacateSeat vacate;
+
+    RetireSeat(
+            Administration administration,
+            BodyTable table,
+            BodyTrail trail,
+            PendingMatters pending,
+            VacateSeat vacate) {
+        this.administration = administration;
+        this.table = table;
+        this.trail = trail;
+        this.pending = pending;
+        this.vacate = vacate;
+    }
+
+    @Override
+    public Permission permission(SeatContext context) {
+        return administration.permission().and(context.body().active());
+    }
+
+    @Override
+    public Permission precondition(SeatContext context) {
+        return Permission.granted()
+                .unless(pending.isSitting(context.body().id()), () -> new StateMoved("problem.retire-seat-sitting"));
+    }
+
+    @Override
+    public Body execute(SeatContext context, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        vacate.clear(context);
+        table.retireSeat(context.seat().id(), context.today());
+        trail.retired(context.seat(), context.today(), grounds);
+        return context.body();
+    }
+}
