@@ -193,6 +193,15 @@ public final class HitoCommandLine implements Callable<Integer> {
         return OK;
     }
 
+    @Command(
+            name = "reset-admin",
+            description = "Print a one-time link that lets an administrator in again, and remove their passkeys.")
+    int resetAdmin(
+            @Parameters(paramLabel = "USERNAME", description = "The administrator's username.") String username) {
+        out.println(BackupCommands.with(settings).resetAdministrator(username));
+        return OK;
+    }
+
     @Command(name = "check-models", description = "Validate a folder of regional models and forms.")
     int checkModels(@Parameters(paramLabel = "FOLDER", description = "The folder for hito.models-dir.") Path folder) {
         return CheckModels.usable(folder, out) ? OK : FAILED;

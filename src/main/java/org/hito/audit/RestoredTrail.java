@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import javax.sql.DataSource;
 import org.hito.audit.TrailVerifier.Verdict;
-import org.hito.audit.commit.KeptKey;
-import org.hito.platform.CurrentActor;
 import org.hito.platform.MovableClock;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -76,8 +74,7 @@ public final class RestoredTrail {
                 .with("person", person);
         TrailEntry told =
                 lost == null ? entry : entry.with("lostEntries", lost.entries()).with("lostStreams", lost.streams());
-        ChainedTrail trail = new ChainedTrail(
-                new CurrentActor(), clock, new ChainWriter(jdbc, new KeptKey(data)), new HeadLog(data));
+        Trail trail = OfflineTrail.open(data, jdbc, clock);
         transaction.executeWithoutResult(status -> trail.record(told));
         checkpoints.make();
         return lost;

@@ -1,5 +1,7 @@
 package org.hito.identity;
 
+import java.time.Instant;
+import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
@@ -10,6 +12,9 @@ public interface AccountMail {
 
     /** Whether mail leaves here at all; where it does not, somebody hands the link over. */
     boolean leaves();
+
+    /** For each of these people whose account mail was rejected by the mail server: when the latest such mail was written. */
+    Map<UUID, Instant> rejected(Collection<UUID> people);
 
     /**
      * Writes a letter, in the transaction of what it tells.

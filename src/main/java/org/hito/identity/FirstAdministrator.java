@@ -11,6 +11,7 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
 import org.hito.platform.idempotency.Idempotency;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.ApplicationArguments;
@@ -69,7 +70,8 @@ public class FirstAdministrator implements ApplicationRunner {
         this.clock = clock;
     }
 
-    public record Claim(String token, String username, String displayName, String password) {}
+    /** @param email null if it was not asked for; blank is an error */
+    public record Claim(String token, String username, String displayName, @Nullable String email, String password) {}
 
     @Override
     public void run(ApplicationArguments arguments) throws IOException {
@@ -100,16 +102,16 @@ public class FirstAdministrator implements ApplicationRunner {
         }
         Idempotency.prepare(() -> throttle.succeeded("first administrator", address));
         String username = claim.username.strip().toLowerCase(Locale.ROOT);
-        rules.check()
-                .username(username)
-                .displayName(claim.displayName)
+        String email = claim.email == null ? null : claim.email.strip();
+        PersonRules.Check check = rules.check().username(username).displayName(claim.displayName);
+        ("".equals(email) ? check.refuse("email", "required") : check.email(email))
                 .password("password", claim.password, username)
                 .enforce();
         Person person = new Person(
                 UUID.randomUUID(),
                 username,
                 claim.displayName.strip(),
-                null,
+                email,
                 passwords.encode(claim.password),
                 true,
                 false,

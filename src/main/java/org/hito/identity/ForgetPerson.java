@@ -80,9 +80,10 @@ public class ForgetPerson {
         roles.forEach(role -> trail.record(PeopleRegister.taken(forgotten, role)));
         if (!closed) {
             trail.record(PeopleRegister.entry("identity.person-disabled", forgotten));
-            events.publishEvent(new PeopleRegister.AccessClosed(id));
         }
         request.forget(id);
+        // Also for an account that was closed already, because earlier releases left its memberships in place.
+        events.publishEvent(new PeopleRegister.AccessClosed(id));
     }
 
     /** Keys, addresses, mails, choices: all that the tables themselves let go together with a person. */

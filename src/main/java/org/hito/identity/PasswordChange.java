@@ -12,6 +12,7 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
 import org.hito.platform.idempotency.Idempotency;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.stereotype.Component;
@@ -77,6 +78,14 @@ public class PasswordChange {
         public String path() {
             return "/new-password?token=" + token;
         }
+
+        /** Replaces the person's earlier link. */
+        void store(JdbcClient jdbc, UUID person) {
+            jdbc.sql("DELETE FROM password_link WHERE person = ?").param(person).update();
+            jdbc.sql("INSERT INTO password_link (hash, person, expires_at) VALUES (?, ?, ?)")
+                    .params(SecretToken.hash(token), person, PeopleQueries.utc(expiresAt))
+                    .update();
+        }
     }
 
     /** @param session id of the session that stays open, or null */
@@ -108,12 +117,7 @@ public class PasswordChange {
         Person person = person(id);
         Link link = new Link(SecretToken.random(), clock.instant().plus(settings.linkLifetime()));
         transaction.executeWithoutResult(status -> {
-            dropLinks(id);
-            jdbc.sql("INSERT INTO password_link (hash, person, expires_at) VALUES (:hash, :person, :expires)")
-                    .param("hash", SecretToken.hash(link.token))
-                    .param("person", id)
-                    .param("expires", PeopleQueries.utc(link.expiresAt))
-                    .update();
+            link.store(jdbc, id);
             trail.record(PeopleRegister.entry(event, person));
         });
         return link;
@@ -170,6 +174,17 @@ public class PasswordChange {
             dropLinks(person.id);
             trail.record(PeopleRegister.entry(event, person));
         });
+    }
+
+    @EventListener
+    void on(PeopleRegister.AddressChanged changed) {
+        dropLinks(changed.person());
+    }
+
+    /** Otherwise an old link would work again when the account is reopened. */
+    @EventListener
+    void on(PeopleRegister.AccessClosed closed) {
+        dropLinks(closed.person());
     }
 
     private void dropLinks(UUID person) {

@@ -107,6 +107,7 @@ public class PeopleByRule {
         if (!person.roles().equals(had)) {
             people.save(person);
             request.forget(id);
+            events.publishEvent(new PeopleRegister.RolesChanged(id, had, person.roles()));
         }
         if (!person.roles().containsAll(had)) {
             sessions.endAll(person.username);

@@ -66,7 +66,10 @@ public class PeopleRegister {
     public record AccessClosed(UUID person) {}
 
     /** Published when a person gains or loses a role. */
-    public record RolesChanged(UUID person) {}
+    public record RolesChanged(UUID person, Set<Role> before, Set<Role> after) {}
+
+    /** Published when a person's email address changes. Links that were sent to the old address must stop working. */
+    public record AddressChanged(UUID person) {}
 
     /** @param firm tax id or name of the one whose own things the person sees, and nothing else; else null */
     public record NewPerson(
@@ -129,6 +132,7 @@ public class PeopleRegister {
 
     void change(Person person, Change asked) {
         UUID id = person.id;
+        String addressBefore = person.email;
         PersonRules.Check check = rules.check();
         changeData(person, asked, check);
         Set<Role> before = person.roles();
@@ -151,7 +155,11 @@ public class PeopleRegister {
         check.enforce();
         people.save(person);
         keepAnAdministrator();
+        request.forget(id);
         told(person, before, wasEnabled);
+        if (addressBefore != null && !addressBefore.equalsIgnoreCase(person.email)) {
+            events.publishEvent(new AddressChanged(id));
+        }
         if (!Objects.equals(firmBefore, person.organisation)) {
             trail.record(ofFirm(entry("identity.firm-account-changed", person), person));
             sessions.endAll(person.username);
@@ -205,7 +213,7 @@ public class PeopleRegister {
             events.publishEvent(new AccessClosed(person.id));
         }
         if (!after.equals(before)) {
-            events.publishEvent(new RolesChanged(person.id));
+            events.publishEvent(new RolesChanged(person.id, before, after));
         }
         if (shutOut || !after.containsAll(before)) {
             sessions.endAll(person.username);

@@ -126,6 +126,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                         .comparedBy(this::comparisons),
                 RecordType.withoutTable("sign-in")
                         .events(
+                                AdministratorReset.EVENT,
                                 "identity.calendar-address-made",
                                 "identity.calendar-address-withdrawn",
                                 "identity.password-changed",

@@ -15,6 +15,7 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -159,6 +160,13 @@ public class SignInLinks {
                         > 0);
         person.ifPresent(it -> log("identity.sign-in-link-used", it));
         return person;
+    }
+
+    @EventListener
+    void on(PeopleRegister.AddressChanged changed) {
+        jdbc.sql("DELETE FROM sign_in_link WHERE person = ?")
+                .param(changed.person())
+                .update();
     }
 
     private void log(String event, PersonView person) {

@@ -2,6 +2,7 @@ package org.hito.notification;
 
 import java.time.Clock;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -10,8 +11,10 @@ import java.util.UUID;
 import org.hito.identity.AccountMail;
 import org.hito.identity.Addressee;
 import org.hito.identity.People;
+import org.hito.identity.PeopleRegister;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -45,6 +48,17 @@ class AccountMails implements AccountMail {
     @Override
     public boolean leaves() {
         return somewhere;
+    }
+
+    @Override
+    public Map<UUID, Instant> rejected(Collection<UUID> ids) {
+        return mails.rejectedAccountMails(ids);
+    }
+
+    /** Their links no longer work, so they must not be sent to the new address. */
+    @EventListener
+    void on(PeopleRegister.AddressChanged changed) {
+        mails.deleteUnsentAccountMails(changed.person());
     }
 
     @Override

@@ -2,7 +2,10 @@ package org.hito.notification;
 
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.notification.Letters.Letter;
@@ -161,6 +164,24 @@ class MailTable {
                 .params(Timestamp.from(refusedSince), Timestamp.from(writtenBefore))
                 .query((row, n) -> new Undelivered(row.getInt("refused"), row.getInt("delayed")))
                 .single();
+    }
+
+    Map<UUID, Instant> rejectedAccountMails(Collection<UUID> people) {
+        Map<UUID, Instant> latest = new HashMap<>();
+        jdbc.sql(
+                        "SELECT person, max(at) FROM notification_mail WHERE person = ANY (?) AND kind = ? AND state = 'REFUSED' GROUP BY person")
+                .param(people.toArray(UUID[]::new))
+                .param(Mail.ACCOUNT)
+                .query(row -> {
+                    latest.put(row.getObject(1, UUID.class), row.getTimestamp(2).toInstant());
+                });
+        return latest;
+    }
+
+    void deleteUnsentAccountMails(UUID person) {
+        jdbc.sql("DELETE FROM notification_mail WHERE person = ? AND kind = ? AND state <> 'SENT'")
+                .params(person, Mail.ACCOUNT)
+                .update();
     }
 
     /** How many went. */

@@ -166,7 +166,7 @@ class FirstAdministratorIT {
 
     @Test
     void guessingIsThrottled() {
-        Claim wrong = new Claim("x".repeat(43), "guesser", "Guesser", PASSWORD);
+        Claim wrong = new Claim("x".repeat(43), "guesser", "Guesser", null, PASSWORD);
         for (int i = 0; i < 5; i++) {
             assertThatExceptionOfType(FieldsRefused.class).isThrownBy(() -> first.make(wrong, "10.1.0.3"));
         }
@@ -176,7 +176,8 @@ class FirstAdministratorIT {
     @Test
     void aWeakPasswordIsRefusedAndTheTokenStays() {
         assertThatExceptionOfType(FieldsRefused.class)
-                .isThrownBy(() -> first.make(new Claim(claim("x").token(), "weak", "Weak", "password123"), "10.1.0.4"));
+                .isThrownBy(() ->
+                        first.make(new Claim(claim("x").token(), "weak", "Weak", null, "password123"), "10.1.0.4"));
         assertThat(Files.exists(token.file())).isTrue();
     }
 
@@ -191,7 +192,7 @@ class FirstAdministratorIT {
 
     private Claim claim(String username) {
         try {
-            return new Claim(token.read().orElseThrow(), username, "First " + username, PASSWORD);
+            return new Claim(token.read().orElseThrow(), username, "First " + username, null, PASSWORD);
         } catch (java.io.IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

@@ -118,7 +118,7 @@ class InvitedPeopleTest {
     }
 
     private String invited(String name) throws Exception {
-        String mail = UUID.randomUUID() + "@ejemplo.org";
+        String mail = "persona" + UUID.randomUUID().toString().substring(0, 8) + "@ejemplo.org";
         door.gone.clear();
         mvc.perform(post("/invitations")
                         .with(csrf())

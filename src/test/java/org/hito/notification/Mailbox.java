@@ -1,7 +1,10 @@
 package org.hito.notification;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import org.hito.notification.smtp.FailureReason;
+import org.hito.notification.smtp.SendFailed;
 import org.springframework.boot.test.context.TestComponent;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -23,6 +26,25 @@ public class Mailbox {
 
     public void create(UUID person) {
         jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(person), person);
+    }
+
+    /** The plain texts of the mails to an address. Delivers all waiting mail first. */
+    public List<String> to(String address) {
+        rounds.round();
+        return door.gone.stream()
+                .filter(it -> address.equals(it.reader().email()))
+                .map(it -> it.mail().plain())
+                .toList();
+    }
+
+    /** The mail server rejects the recipients of all waiting mail. */
+    public void rejectWaiting() {
+        door.shut = Optional.of(new SendFailed(FailureReason.RECIPIENT_REJECTED, "550 No such user"));
+        try {
+            rounds.round();
+        } finally {
+            door.shut = Optional.empty();
+        }
     }
 
     /** Delivers all waiting mail first. */

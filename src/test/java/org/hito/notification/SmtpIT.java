@@ -159,6 +159,7 @@ class SmtpIT {
     @AfterEach
     void stop() {
         server.ifPresent(GreenMail::stop);
+        mails.page(null, null, null, 1_000).forEach(ReadableMail::check);
     }
 
     @Test

@@ -19,6 +19,7 @@ class TestDoor implements MailDoor {
 
     @Override
     public void send(Mail mail, Addressee reader, List<Attachment> attachments) {
+        ReadableMail.check(mail);
         shut.ifPresent(it -> {
             throw it;
         });

@@ -4,12 +4,14 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.util.List;
 import org.hito.audit.JoinedCopy;
+import org.hito.identity.AdministratorReset;
 import org.hito.platform.backup.BackupContents;
 import org.hito.platform.backup.BackupPlace;
 import org.hito.platform.backup.TakeBackup;
 import org.hito.platform.database.DatabaseOfSettings;
 import org.hito.platform.startup.OwnZone;
 import org.hito.platform.startup.UnknownSettingsCheck;
+import org.hito.platform.web.PublicUrl;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -62,6 +64,17 @@ public final class BackupCommands {
     /** @param replace whether existing embedded data may be moved aside */
     public Outcome restore(Path file, boolean replace) {
         return new RestoreBackup(settings, replace).from(file);
+    }
+
+    public String resetAdministrator(String username) {
+        try (DatabaseOfSettings database = DatabaseOfSettings.open(settings);
+                HikariDataSource source = RestoreBackup.source(database.owned())) {
+            AdministratorReset.Reset reset = new AdministratorReset(DatabaseOfSettings.data(settings), source)
+                    .reset(username, System.getProperty("user.name", ""));
+            String link = new PublicUrl(settings.getProperty(PublicUrl.SETTING, PublicUrl.DEFAULT)).of(reset.path());
+            return "Open this link within %d minutes to choose a new password. It works once.%n%s%nPasskeys removed: %d. Administrators and auditors will see this reset."
+                    .formatted(AdministratorReset.LIFETIME.toMinutes(), link, reset.removedPasskeys());
+        }
     }
 
     /** For a second instance on the same database: when it is new, and after another one has restored a backup. */

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.hito.dashboard.StartPage;
+import org.hito.identity.ForgottenPassword;
 import org.hito.identity.Role;
 import org.hito.identity.community.FirstSteps;
 import org.hito.initiative.InitiativeList;
@@ -24,11 +25,13 @@ class HomePage {
     private final StartPage start;
     private final InitiativeRows rows;
     private final FirstSteps steps;
+    private final ForgottenPassword help;
 
-    HomePage(StartPage start, InitiativeRows rows, FirstSteps steps) {
+    HomePage(StartPage start, InitiativeRows rows, FirstSteps steps, ForgottenPassword help) {
         this.start = start;
         this.rows = rows;
         this.steps = steps;
+        this.help = help;
     }
 
     @GetMapping("/")
@@ -45,6 +48,7 @@ class HomePage {
                 .collect(Collectors.partitioningBy(line -> line.level().needsAttention()));
         model.addAttribute("attention", byAttention.get(true));
         model.addAttribute("withoutAlerts", byAttention.get(false));
+        model.addAttribute("whomToAsk", isUnassigned(desk) ? help.whomToAsk() : null);
         model.addAttribute("tasks", tasks(desk));
         model.addAttribute(
                 "notices",
@@ -60,6 +64,17 @@ class HomePage {
                             .toList());
         }
         return "portfolio/home";
+    }
+
+    /** Whether the user has no initiative, council or group yet, and no role with a start page of its own. */
+    private static boolean isUnassigned(StartPage.Desk desk) {
+        return desk.admin() == null
+                && !desk.person().has(Role.DIRECTOR)
+                && desk.mine().isEmpty()
+                && desk.before().isEmpty()
+                && desk.votes() == null
+                && desk.groups().items().isEmpty()
+                && desk.tasks().items().isEmpty();
     }
 
     /** Ballots are left out, because they are listed with the open votes. */

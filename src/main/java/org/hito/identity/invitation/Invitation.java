@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param by name of whoever invited
  * @param mailed whether the link went by mail; otherwise it was handed over
  * @param endedAt when it was taken up or withdrawn
+ * @param mailRejected whether the mail server rejected the mail with the current link
  */
 public record Invitation(
         UUID person,
@@ -24,13 +25,19 @@ public record Invitation(
         Instant madeAt,
         Instant expiresAt,
         boolean mailed,
-        @Nullable Instant endedAt) {
+        @Nullable Instant endedAt,
+        boolean mailRejected) {
 
     public enum State {
         WAITING,
         EXPIRED,
         TAKEN_UP,
         WITHDRAWN
+    }
+
+    Invitation withRejectedMail() {
+        return new Invitation(
+                person, username, displayName, email, roles, state, by, madeAt, expiresAt, mailed, endedAt, true);
     }
 
     /** Whether another link can be made. */

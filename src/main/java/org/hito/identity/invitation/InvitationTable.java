@@ -6,10 +6,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.identity.PeopleRegister;
 import org.hito.identity.SecretToken;
 import org.hito.platform.Cursor;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -26,7 +28,7 @@ class InvitationTable {
               CASE WHEN i.taken_up_at IS NOT NULL OR p.password_hash IS NOT NULL THEN 'TAKEN_UP'
                 WHEN i.withdrawn_at IS NOT NULL OR NOT p.enabled THEN 'WITHDRAWN'
                 WHEN i.expires_at <= :now THEN 'EXPIRED' ELSE 'WAITING' END AS state,
-              b.display_name AS by, i.made_at, i.expires_at, i.mailed, coalesce(i.taken_up_at, i.withdrawn_at) AS ended_at
+              b.display_name AS by, i.made_at, i.expires_at, i.mailed, coalesce(i.taken_up_at, i.withdrawn_at) AS ended_at, false AS mail_rejected
             FROM invitation i JOIN person p ON p.id = i.person JOIN person b ON b.id = i.invited_by
             """;
 
@@ -109,6 +111,17 @@ class InvitationTable {
                         "UPDATE invitation SET taken_up_at = :now WHERE person = :person AND taken_up_at IS NULL AND withdrawn_at IS NULL")
                 .param("now", now())
                 .param("person", person)
+                .update();
+    }
+
+    /** Ends the open link, and gives it a secret that nobody has. The invitation can be sent again. */
+    @EventListener
+    void on(PeopleRegister.AddressChanged changed) {
+        jdbc.sql(
+                        "UPDATE invitation SET hash = :hash, expires_at = least(expires_at, :now) WHERE person = :person AND taken_up_at IS NULL")
+                .param("hash", SecretToken.hash(SecretToken.random()))
+                .param("now", now())
+                .param("person", changed.person())
                 .update();
     }
 

@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.identity.PersonRules;
 import org.hito.identity.Role;
+import org.hito.identity.SeatsToFill;
 import org.hito.identity.invitation.PeopleList.ListColumn;
 import org.hito.identity.invitation.PeopleList.ListedPerson;
 import org.hito.identity.invitation.PeopleList.SumOfList;
@@ -43,12 +45,14 @@ class ListCheck {
     private final JdbcClient jdbc;
     private final MessageSource texts;
     private final Vocabulary<Role> roleWords;
+    private final InvitationRules invitations;
 
-    ListCheck(PersonRules rules, JdbcClient jdbc, MessageSource texts) {
+    ListCheck(PersonRules rules, JdbcClient jdbc, MessageSource texts, InvitationRules invitations) {
         this.rules = rules;
         this.jdbc = jdbc;
         this.texts = texts;
         this.roleWords = Vocabulary.of(texts, Role.class);
+        this.invitations = invitations;
     }
 
     PeopleList read(Upload upload) {
@@ -60,7 +64,16 @@ class ListCheck {
         Predicate<ListedPerson> known = it -> it.email().isEmpty()
                 ? names.contains(PlainName.of(it.displayName()))
                 : here.contains(it.email().toLowerCase(Locale.ROOT));
-        List<ListedPerson> fresh = all.stream().filter(known.negate()).toList();
+        ListSeats seats =
+                new ListSeats(sheet.has(PersonField.SEAT.name()) ? invitations.vacantSeats() : List.of(), texts);
+        Map<Integer, String> namedSeats =
+                rows(sheet).collect(Collectors.toMap(it -> it.line().number(), PersonRow::seat));
+        List<ListedPerson> fresh = all.stream()
+                .filter(known.negate())
+                .map(it -> withSeat(it, namedSeats.getOrDefault(it.line(), ""), seats))
+                .toList();
+        Set<Integer> knownLines =
+                all.stream().filter(known).map(ListedPerson::line).collect(Collectors.toSet());
         List<ListedPerson> wrong =
                 fresh.stream().filter(it -> !it.errors().isEmpty()).toList();
         return new PeopleList(
@@ -77,7 +90,7 @@ class ListCheck {
                         .map(it -> new SumOfList(it.line(), it.words()))
                         .toList(),
                 ProblemGroup.of(wrong.stream().flatMap(ListCheck::occurrences)),
-                warnings(upload.mapping()));
+                warnings(upload.mapping(), knownLines));
     }
 
     private static Stream<PersonRow> rows(MappedSheet sheet) {
@@ -89,12 +102,18 @@ class ListCheck {
         return person.errors().stream().map(it -> new ProblemGroup.Occurrence(person.line(), "", it.message(), who));
     }
 
-    private List<ImportWarning> warnings(Mapping mapping) {
+    private List<ImportWarning> warnings(Mapping mapping, Set<Integer> knownLines) {
         List<Remark> remarks = new ArrayList<>(mapping.remarks());
         mapping.problems().forEach(it -> remarks.add(Remark.of("COLUMNS_UNCLEAR", it)));
         remark("FURTHER_ADDRESSES", mapping.sheet(), it -> it.addresses().size() > 1)
                 .ifPresent(remarks::add);
         remark("ERROR_CELL", mapping.sheet(), PersonRow::hasErrorCell).ifPresent(remarks::add);
+        remark(
+                        "SEAT_OF_KNOWN",
+                        mapping.sheet(),
+                        it -> !it.seat().isEmpty()
+                                && knownLines.contains(it.line().number()))
+                .ifPresent(remarks::add);
         return remarks.stream().map(it -> it.in(texts)).toList();
     }
 
@@ -132,7 +151,25 @@ class ListCheck {
         if (before != null) {
             check.refuse("email", "twice", before);
         }
-        return new ListedPerson(number, name, email, roles, check.errors());
+        return new ListedPerson(number, name, email, roles, check.errors(), null);
+    }
+
+    private ListedPerson withSeat(ListedPerson person, String named, ListSeats seats) {
+        if (named.isEmpty()) {
+            return person;
+        }
+        PersonRules.Check check = rules.check();
+        if (person.roles().contains(Role.ADMINISTRATOR) || person.roles().contains(Role.AUDITOR)) {
+            check.refuse("seat", "hidden");
+        }
+        SeatsToFill.VacantSeat seat = seats.take(named, check);
+        return new ListedPerson(
+                person.line(),
+                person.displayName(),
+                person.email(),
+                person.roles(),
+                Stream.concat(person.errors().stream(), check.errors().stream()).toList(),
+                seat);
     }
 
     private Set<Role> roles(PersonRow row, PersonRules.Check check) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.identity.Role;
+import org.hito.identity.SeatsToFill;
 import org.hito.platform.InvalidData;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.ProblemGroup;
@@ -40,8 +41,16 @@ public record PeopleList(
     /** @param words what stands first in the line */
     public record SumOfList(int line, String words) {}
 
-    /** @param line as a spreadsheet counts */
+    /**
+     * @param line as a spreadsheet counts
+     * @param seat the council seat that the person gets with the invitation
+     */
     @Schema(name = "PersonOfList")
     public record ListedPerson(
-            int line, String displayName, String email, Set<Role> roles, List<InvalidData.Error> errors) {}
+            int line,
+            String displayName,
+            String email,
+            Set<Role> roles,
+            List<InvalidData.Error> errors,
+            SeatsToFill.@Nullable VacantSeat seat) {}
 }

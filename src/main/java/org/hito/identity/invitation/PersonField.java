@@ -10,7 +10,9 @@ enum PersonField {
     SURNAME(PeopleColumn.SURNAME),
     SECOND_SURNAME(PeopleColumn.SURNAME),
     EMAIL(PeopleColumn.EMAIL),
-    ROLES(PeopleColumn.ROLES);
+    ROLES(PeopleColumn.ROLES),
+    /** A council seat. The released groups have no value for it, so it counts as a role. */
+    SEAT(PeopleColumn.ROLES);
 
     private final PeopleColumn group;
 

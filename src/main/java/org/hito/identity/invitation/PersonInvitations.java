@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
@@ -96,7 +97,30 @@ public class PersonInvitations {
             people.require(Role.ADMINISTRATOR);
         }
         return PageOf.cut(
-                table.page(Cursor.parse(after, 2), limit + 1), limit, it -> Cursor.of(it.madeAt(), it.person()));
+                withDelivery(table.page(Cursor.parse(after, 2), limit + 1)),
+                limit,
+                it -> Cursor.of(it.madeAt(), it.person()));
+    }
+
+    /** The invitation of a person who has not accepted it yet, for administrators. */
+    public Optional<Invitation> unanswered(UUID person) {
+        people.require(Role.ADMINISTRATOR);
+        return withDelivery(table.of(person).stream().toList()).stream()
+                .filter(it -> it.state() == Invitation.State.WAITING || it.state() == Invitation.State.EXPIRED)
+                .findFirst();
+    }
+
+    private List<Invitation> withDelivery(List<Invitation> invitations) {
+        Map<UUID, Instant> rejected =
+                mail.rejected(invitations.stream().map(Invitation::person).toList());
+        return invitations.stream()
+                .map(it -> it.state() == Invitation.State.WAITING
+                                && it.mailed()
+                                && !rejected.getOrDefault(it.person(), Instant.MIN)
+                                        .isBefore(it.madeAt())
+                        ? it.withRejectedMail()
+                        : it)
+                .toList();
     }
 
     Sent invite(NewInvitation asked) {
@@ -135,7 +159,14 @@ public class PersonInvitations {
                     id,
                     language == null ? null : Locale.forLanguageTag(language),
                     "identity.invitation.letter",
-                    Map.of("by", by.displayName(), "username", person.username(), "until", expires.toString()),
+                    Map.of(
+                            "by",
+                            by.displayName(),
+                            "username",
+                            person.username(),
+                            "linkDays",
+                            String.valueOf(
+                                    Math.max(1, settings.invitationLifetime().toDays()))),
                     path);
         }
         return new Sent(id, person.username(), mailed ? null : path, expires);

@@ -50,6 +50,11 @@ record PersonRow(MappedSheet sheet, Sheet.Line line) {
                 .toList();
     }
 
+    /** Empty if the row names no council seat. */
+    String seat() {
+        return joined(PersonField.SEAT).strip();
+    }
+
     /** Whether a column that is used has an error such as {@code #REF!}. That cell is read as empty. */
     boolean hasErrorCell() {
         return Stream.of(PersonField.values())

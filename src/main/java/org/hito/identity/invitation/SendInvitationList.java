@@ -88,7 +88,11 @@ public class SendInvitationList
                 invited.add(new InvitedOfList(
                         person.displayName(),
                         invitations.invite(new PersonInvitations.NewInvitation(
-                                person.displayName(), person.email(), person.roles(), null, mailing.language))));
+                                person.displayName(),
+                                person.email(),
+                                person.roles(),
+                                person.seat() == null ? null : person.seat().id(),
+                                mailing.language))));
                 task.advance(1);
             }
             return invited;

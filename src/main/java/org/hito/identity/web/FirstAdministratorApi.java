@@ -30,7 +30,8 @@ class FirstAdministratorApi {
             @Secret @Nullable String token,
             @Nullable String username,
             @Nullable String displayName,
-            @Secret @Nullable String password) {}
+            @Secret @Nullable String password,
+            @Nullable String email) {}
 
     record Made(UUID id, String username, String displayName) {}
 
@@ -43,6 +44,7 @@ class FirstAdministratorApi {
                         Objects.requireNonNullElse(claim.token, ""),
                         Objects.requireNonNullElse(claim.username, ""),
                         Objects.requireNonNullElse(claim.displayName, ""),
+                        claim.email == null || claim.email.isBlank() ? null : claim.email,
                         Objects.requireNonNullElse(claim.password, "")),
                 request.getRemoteAddr());
         return new Made(person.id(), person.username(), person.displayName());

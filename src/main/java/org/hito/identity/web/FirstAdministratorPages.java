@@ -9,6 +9,7 @@ import org.hito.identity.FirstAdministrator.Claim;
 import org.hito.identity.PersonView;
 import org.hito.platform.NotFound;
 import org.hito.platform.Secret;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -36,7 +37,7 @@ class FirstAdministratorPages {
         if (!first.isOpen()) {
             throw new NotFound("problem.not-found");
         }
-        model.addAttribute("entered", new Claim("", "", "", ""));
+        model.addAttribute("entered", new Claim("", "", "", "", ""));
         return "identity/first-administrator";
     }
 
@@ -45,16 +46,18 @@ class FirstAdministratorPages {
             @RequestParam(defaultValue = "") @Secret String token,
             @RequestParam(defaultValue = "") String username,
             @RequestParam(defaultValue = "") String displayName,
+            @RequestParam @Nullable String email,
             @RequestParam(defaultValue = "") @Secret String password,
             HttpServletRequest request,
             HttpServletResponse response) {
         try {
-            PersonView person = first.make(new Claim(token, username, displayName, password), request.getRemoteAddr());
+            PersonView person =
+                    first.make(new Claim(token, username, displayName, email, password), request.getRemoteAddr());
             sessions.begin(person, request, response);
             return new ModelAndView("redirect:/");
         } catch (FieldsRefused refused) {
             return Refused.page("identity/first-administrator", refused)
-                    .addObject("entered", new Claim(token, username, displayName, ""));
+                    .addObject("entered", new Claim(token, username, displayName, email, ""));
         }
     }
 }

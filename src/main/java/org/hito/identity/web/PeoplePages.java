@@ -125,11 +125,15 @@ class PeoplePages {
             @RequestParam @Nullable String firm,
             RedirectAttributes redirect) {
         try {
+            String before = people.current().has(Role.ADMINISTRATOR)
+                    ? directory.detail(id).person().email()
+                    : null;
             commands.run(
                     ChangePerson.class,
                     Target.of(id),
                     new ChangePerson.PersonChanged(displayName, email, roles, enabled, firm));
-            return saved(id, "identity.person.saved", redirect);
+            boolean revoked = before != null && !before.equalsIgnoreCase(email.strip());
+            return saved(id, revoked ? "identity.person.address-changed" : "identity.person.saved", redirect);
         } catch (FieldsRefused refused) {
             return Refused.page("identity/person", refused).addObject("detail", directory.detail(id));
         }

@@ -59,6 +59,7 @@ class Looks {
             Map.entry("WAITING", new Look("hourglass", "brand")),
             Map.entry("SENT", new Look("circle-check", "good")),
             Map.entry("REFUSED", new Look("circle-x", "bad")),
+            Map.entry("UNDELIVERED", new Look("circle-x", "bad")),
             Map.entry("ENABLED", new Look("circle-check", "good")),
             Map.entry("FAILING", new Look("alert-triangle", "bad")),
             Map.entry("PAUSED", new Look("player-pause", "warm")),

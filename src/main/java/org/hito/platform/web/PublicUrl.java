@@ -7,9 +7,12 @@ import org.springframework.stereotype.Component;
 @Component
 public class PublicUrl {
 
+    public static final String SETTING = "hito.mail.public-url";
+    public static final String DEFAULT = "http://localhost:8080";
+
     private final String base;
 
-    PublicUrl(@Value("${hito.mail.public-url:http://localhost:8080}") String base) {
+    public PublicUrl(@Value("${" + SETTING + ":" + DEFAULT + "}") String base) {
         this.base = base.strip().replaceFirst("/+$", "");
     }
 

@@ -1,0 +1,66 @@
+package org.hito.admin;
+
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.hito.audit.AuditStream;
+import org.hito.audit.History;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.HistoryQuery;
+import org.hito.identity.AdministratorReset;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.platform.web.Moments;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Shows each use of {@code reset-admin} to administrators and auditors. Nobody can dismiss the line. */
+@Component
+class AdministratorResets implements AwaitedActs {
+
+    private static final Duration SHOWN_FOR = Duration.ofDays(30);
+    private static final int LIMIT = 5;
+
+    private final History history;
+    private final People people;
+    private final Moments moments;
+    private final Clock clock;
+
+    AdministratorResets(History history, People people, Moments moments, Clock clock) {
+        this.history = history;
+        this.people = people;
+        this.moments = moments;
+        this.clock = clock;
+    }
+
+    @Override
+    public List<AwaitedAct> mine() {
+        PersonView reader = people.current();
+        if (!reader.has(Role.ADMINISTRATOR) && !reader.has(Role.AUDITOR)) {
+            return List.of();
+        }
+        HistoryQuery recent = new HistoryQuery(
+                AuditStream.SYSTEM,
+                null,
+                AdministratorReset.EVENT,
+                clock.instant().minus(SHOWN_FOR),
+                null,
+                true);
+        return history.page(recent, null, LIMIT).items().stream()
+                .map(this::line)
+                .toList();
+    }
+
+    private AwaitedAct line(HistoryEntry entry) {
+        Map<String, @Nullable Object> data = Objects.requireNonNullElse(entry.data(), Map.of());
+        return new AwaitedAct(
+                "identity.reset.awaited",
+                Map.of("name", String.valueOf(data.getOrDefault("name", "")), "at", moments.moment(entry.at())),
+                "/people/" + data.getOrDefault("person", ""));
+    }
+}

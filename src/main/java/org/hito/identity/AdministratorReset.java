@@ -1,0 +1,87 @@
+package org.hito.identity;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.hito.audit.AuditStream;
+import org.hito.audit.OfflineTrail;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.platform.MovableClock;
+import org.hito.platform.startup.StartupRefused;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Lets an administrator in again, on the word of whoever controls the server. It runs without the application. */
+public final class AdministratorReset {
+
+    public static final String EVENT = "identity.administrator-reset";
+    public static final Duration LIFETIME = Duration.ofHours(1);
+
+    /** @param path of the page that sets a new password, once */
+    public record Reset(String path, int removedPasskeys) {}
+
+    private record Administrator(UUID id, String username, String displayName) {}
+
+    private final JdbcClient jdbc;
+    private final TransactionTemplate transaction;
+    private final MovableClock clock = new MovableClock();
+    private final Trail trail;
+
+    public AdministratorReset(Path data, DataSource database) {
+        JdbcTemplate template = new JdbcTemplate(database);
+        this.jdbc = JdbcClient.create(template);
+        this.transaction = new TransactionTemplate(new DataSourceTransactionManager(database));
+        this.trail = OfflineTrail.open(data, template, clock);
+    }
+
+    /** @param operator the operating system's user, for the audit log */
+    public Reset reset(String username, String operator) {
+        Administrator administrator = find(username.strip().toLowerCase(Locale.ROOT));
+        PasswordChange.Link link =
+                new PasswordChange.Link(SecretToken.random(), clock.instant().plus(LIFETIME));
+        return Objects.requireNonNull(transaction.execute(status -> {
+            link.store(jdbc, administrator.id());
+            int passkeys = jdbc.sql("DELETE FROM passkey WHERE person = ?")
+                    .param(administrator.id())
+                    .update();
+            trail.record(TrailEntry.of(AuditStream.SYSTEM, EVENT)
+                    .with("person", administrator.id().toString())
+                    .with("name", administrator.displayName())
+                    .with("serverUser", operator)
+                    .with("removedPasskeys", passkeys));
+            return new Reset(link.path(), passkeys);
+        }));
+    }
+
+    private Administrator find(String username) {
+        List<Administrator> all = jdbc.sql(
+                        """
+                        SELECT p.id, p.username, p.display_name FROM person p JOIN person_role r ON r.person = p.id
+                        WHERE r.role = 'ADMINISTRATOR' AND p.enabled AND NOT p.service ORDER BY p.username
+                        """)
+                .query(Administrator.class)
+                .list();
+        if (all.isEmpty()) {
+            throw new StartupRefused(
+                    "This installation has no administrator yet. Start the server and open /first-administrator.");
+        }
+        return all.stream()
+                .filter(it -> it.username().equals(username))
+                .findFirst()
+                .orElseThrow(() -> new StartupRefused(
+                        "'%s' is not an active administrator. Nothing was changed. The administrators are: %s."
+                                .formatted(
+                                        username,
+                                        all.stream()
+                                                .map(Administrator::username)
+                                                .collect(Collectors.joining(", ")))));
+    }
+}
