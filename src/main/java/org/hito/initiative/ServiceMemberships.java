@@ -20,16 +20,14 @@ class ServiceMemberships implements ServiceInitiatives {
 
     private final JdbcClient jdbc;
     private final Initiatives initiatives;
-    private final InitiativeLocks locks;
     private final Team team;
-    private final TeamPlaces places;
+    private final TeamMembership membership;
 
-    ServiceMemberships(JdbcClient jdbc, Initiatives initiatives, InitiativeLocks locks, Team team, TeamPlaces places) {
+    ServiceMemberships(JdbcClient jdbc, Initiatives initiatives, Team team, TeamMembership membership) {
         this.jdbc = jdbc;
         this.initiatives = initiatives;
-        this.locks = locks;
         this.team = team;
-        this.places = places;
+        this.membership = membership;
     }
 
     @Override
@@ -75,12 +73,10 @@ class ServiceMemberships implements ServiceInitiatives {
                 .filter(it -> held.contains(it) != wanted.contains(it))
                 .sorted()
                 .forEach(initiative -> {
-                    // The audit entry lists the whole team, so changes to one team must not overlap.
-                    locks.lock(initiative);
                     if (wanted.contains(initiative)) {
-                        places.join(initiative, account, TeamRole.SERVICE_ACCOUNT);
+                        membership.join(initiative, account, TeamRole.SERVICE_ACCOUNT);
                     } else {
-                        places.leave(initiative, account, TeamRole.SERVICE_ACCOUNT);
+                        membership.leave(initiative, account, TeamRole.SERVICE_ACCOUNT, null);
                     }
                 });
     }

@@ -117,6 +117,15 @@ public class Team {
 
     private record Has(UUID initiative, UUID person) {}
 
+    /** Reads the table anew, so it also sees changes of the current transaction. */
+    public boolean holds(UUID initiative, UUID person, TeamRole role) {
+        return jdbc.sql(
+                        "SELECT EXISTS (SELECT 1 FROM initiative_member WHERE initiative = ? AND person = ? AND role = ?)")
+                .params(initiative, person, role.name())
+                .query(Boolean.class)
+                .single();
+    }
+
     /** The parts that a person has in some initiatives. */
     public List<Member> membershipsOf(UUID person, Collection<UUID> initiatives) {
         return ReadOnce.read(

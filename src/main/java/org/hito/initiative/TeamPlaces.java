@@ -1,13 +1,9 @@
 package org.hito.initiative;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
-import org.hito.audit.TrailEntry;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsToFill;
 import org.hito.platform.Rows;
@@ -30,14 +26,12 @@ class TeamPlaces implements SeatsToFill {
 
     private final JdbcClient jdbc;
     private final Team team;
-    private final Trail trail;
-    private final Clock clock;
+    private final TeamMembership membership;
 
-    TeamPlaces(JdbcClient jdbc, Team team, Trail trail, Clock clock) {
+    TeamPlaces(JdbcClient jdbc, Team team, TeamMembership membership) {
         this.jdbc = jdbc;
         this.team = team;
-        this.trail = trail;
-        this.clock = clock;
+        this.membership = membership;
     }
 
     private record Place(UUID initiative, String name, String reference, TeamRole role) {
@@ -71,30 +65,13 @@ class TeamPlaces implements SeatsToFill {
     public void give(UUID seat, UUID person) {
         places().filter(it -> it.id().equals(seat))
                 .findFirst()
-                .ifPresent(it -> join(it.initiative(), person, it.role()));
+                .ifPresent(it -> membership.join(it.initiative(), person, it.role()));
     }
 
     @Override
     public void vacate(UUID person) {
         team.membershipsOf(person).stream()
                 .filter(it -> BESIDE.contains(it.role()))
-                .forEach(it -> leave(it.initiative(), person, it.role()));
-    }
-
-    void join(UUID initiative, UUID person, TeamRole role) {
-        team.add(initiative, person, role, clock.instant());
-        record("initiative.team-joined", initiative, person, role);
-    }
-
-    void leave(UUID initiative, UUID person, TeamRole role) {
-        team.change(initiative, person, role, null, clock.instant());
-        record("initiative.team-left", initiative, person, role);
-    }
-
-    private void record(String event, UUID initiative, UUID person, TeamRole role) {
-        TrailEntry entry = TrailEntry.of(AuditStream.initiative(initiative), event)
-                .with("person", person.toString())
-                .with("role", role.name());
-        trail.record(team.tell(entry, initiative));
+                .forEach(it -> membership.leave(it.initiative(), person, it.role(), null));
     }
 }

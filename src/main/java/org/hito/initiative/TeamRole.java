@@ -1,5 +1,8 @@
 package org.hito.initiative;
 
+import java.util.Optional;
+import org.hito.identity.Role;
+
 /** Part that a person has in one initiative; the lower-case name is the role in a model. */
 public enum TeamRole {
     DIRECTOR,
@@ -9,6 +12,17 @@ public enum TeamRole {
     SECRETARY,
     /** Another system. It reads and records like a professional, but gets no tasks and is not listed with the team. */
     SERVICE_ACCOUNT;
+
+    /** The role of an account on which this membership rests. A service account has none. */
+    public Optional<Role> accountRole() {
+        return Optional.ofNullable(
+                switch (this) {
+                    case DIRECTOR, DIRECTOR_AWAY -> Role.DIRECTOR;
+                    case PROFESSIONAL -> Role.PROFESSIONAL;
+                    case SECRETARY -> Role.SECRETARY;
+                    case SERVICE_ACCOUNT -> null;
+                });
+    }
 
     public String modelName() {
         return name().toLowerCase(java.util.Locale.ROOT);

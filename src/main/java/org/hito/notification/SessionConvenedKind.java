@@ -19,6 +19,7 @@ import org.hito.council.round.AgendaItems;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.AgendaStatus;
 import org.hito.council.session.Session;
+import org.hito.council.session.SessionAccess;
 import org.hito.council.session.SessionAgendaChanged;
 import org.hito.council.session.SessionCancelled;
 import org.hito.council.session.SessionConvened;
@@ -49,6 +50,7 @@ class SessionConvenedKind implements NoticeKind {
     private final ItemTitles titles;
     private final Moments moments;
     private final MessageSource texts;
+    private final SessionAccess access;
 
     SessionConvenedKind(
             Outbox outbox,
@@ -58,7 +60,8 @@ class SessionConvenedKind implements NoticeKind {
             AgendaItems items,
             ItemTitles titles,
             Moments moments,
-            MessageSource texts) {
+            MessageSource texts,
+            SessionAccess access) {
         this.outbox = outbox;
         this.sessions = sessions;
         this.calendar = calendar;
@@ -67,6 +70,7 @@ class SessionConvenedKind implements NoticeKind {
         this.titles = titles;
         this.moments = moments;
         this.texts = texts;
+        this.access = access;
     }
 
     @Override
@@ -177,6 +181,9 @@ class SessionConvenedKind implements NoticeKind {
 
     private Set<UUID> members(Session session, Body body) {
         Set<UUID> all = new HashSet<>(List.of(session.secretary(), session.convenedBy()));
+        if (access.hasSecretaryLeft(session.id())) {
+            all.remove(session.secretary());
+        }
         for (Seat seat : bodies.seats(session.body())) {
             Seat.Substitute substitute = seat.substitute();
             Stream.of(

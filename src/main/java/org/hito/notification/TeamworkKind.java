@@ -6,21 +6,24 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.workflow.teamwork.ColleaguesAddressed;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** To-dos and mentions. Somebody who leaves the team before the mail is written does not get it. */
+/** To-dos, mentions and changes of the team. Somebody who leaves the team before the mail is written does not get it. */
 @Component
 class TeamworkKind implements NoticeKind {
 
     private final Outbox outbox;
     private final Team team;
+    private final Initiatives initiatives;
 
-    TeamworkKind(Outbox outbox, Team team) {
+    TeamworkKind(Outbox outbox, Team team, Initiatives initiatives) {
         this.outbox = outbox;
         this.team = team;
+        this.initiatives = initiatives;
     }
 
     @Override
@@ -56,6 +59,7 @@ class TeamworkKind implements NoticeKind {
                 .collect(Collectors.toSet());
         return Optional.of(News.of(readers, "notification." + occasion.fact("event"), occasion.fact("path"))
                 .with("sender", occasion.fact("sender"))
-                .with("title", occasion.fact("title")));
+                .with("title", occasion.fact("title"))
+                .with("initiative", initiatives.get(initiative).name()));
     }
 }

@@ -38,6 +38,7 @@ class ComparedColumnsTest {
             engine_migration | process source version at
             council_agreed_task | minutes body point ordinal text person name asked due agreed_at status told settled_by settled_at
             council_ballot | withdrawn_at chosen
+            council_body | former_names retired_on
             council_chair | seat round until
             council_round | withdrawn_options
             council_round_seat | first_holder vacated
@@ -49,7 +50,7 @@ class ComparedColumnsTest {
             council_question | item asked_by asked_at text answered_by answered_at answer
             council_recusal_claim | round seat claimed_by grounds claimed_at upheld ruled_by reasons ruled_at
             council_round | item secret_votes
-            council_seat | body
+            council_seat | body retired_on
             council_session | body
             creation_arrival | brought_by
             creation_arrival_milestone | day decided_by
@@ -101,6 +102,7 @@ class ComparedColumnsTest {
             council_round_seat | ordinal | order
             council_rule | made_by made_at | who made it, which its entry tells
             council_seat | ordinal | order
+            council_session | secretary_left | who may open it, which follows from the entries about the team and the account
             council_session | notice convened_by minutes revision | how a session was convened, and for how long
             council_session_apology council_session_guest council_session_remark | * | guests, apologies and remarks
             council_session_hand | recorded_by at objection objected_at option | who wrote a hand down; the ballot is compared

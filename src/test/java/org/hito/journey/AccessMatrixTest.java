@@ -192,11 +192,11 @@ class AccessMatrixTest {
         List<String> wrong = new ArrayList<>();
         for (String stranger : List.of("advisor9", "admin")) {
             for (Endpoint endpoint : endpoints()) {
-                // Administrators know its name, say who directs it, and migrate it.
+                // Administrators know its name, change its director, team and council, and migrate it.
                 boolean nameOnly = stranger.equals("admin")
                         && (endpoint.toString().equals("GET /api/initiatives/{id}")
                                 || endpoint.path.startsWith("/api/initiatives/{id}/migration")
-                                || endpoint.path.startsWith("/api/initiatives/{id}/direction"));
+                                || endpoint.path.matches("/api/initiatives/\\{id}/(direction|team|council)(/.*)?"));
                 if (endpoint.path.startsWith("/api/initiatives/{") && !nameOnly) {
                     int status = client.ask(stranger, endpoint.method, endpoint.with(initiative).path)
                             .status();

@@ -1,6 +1,9 @@
 package org.hito.council.condition;
 
 import java.util.UUID;
+import org.hito.initiative.Successors;
+import org.hito.initiative.TeamChanged;
+import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -12,11 +15,23 @@ public class HandOnConditions {
     private final ConditionTable table;
     private final ConditionToken token;
     private final ConditionTrail trail;
+    private final Successors successors;
 
-    HandOnConditions(ConditionTable table, ConditionToken token, ConditionTrail trail) {
+    HandOnConditions(ConditionTable table, ConditionToken token, ConditionTrail trail, Successors successors) {
         this.table = table;
         this.token = token;
         this.trail = trail;
+        this.successors = successors;
+    }
+
+    /** The open conditions of somebody who leaves the team go to their successor. */
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(TeamChanged change) {
+        successors
+                .in(change.initiative(), change.successor(), role -> true)
+                .filter(it -> !it.remaining().contains(change.person()))
+                .ifPresent(it -> execute(change.initiative(), change.person(), it.person()));
     }
 
     @Transactional(propagation = Propagation.MANDATORY)

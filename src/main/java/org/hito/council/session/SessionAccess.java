@@ -132,7 +132,8 @@ public class SessionAccess {
 
     /** The initiative's team convenes an advisory council. Other bodies are convened by their chair or a secretary. */
     public boolean convenes(Body body) {
-        return (!body.advisory() && chairs(body.id())) || served.mayConvene(people.current(), body.id());
+        return !body.retired()
+                && ((!body.advisory() && chairs(body.id())) || served.mayConvene(people.current(), body.id()));
     }
 
     /** The permission to convene the body and to manage its saved agendas. */
@@ -179,8 +180,15 @@ public class SessionAccess {
 
     /** Whether a person without a seat can be the secretary. */
     boolean takesMinutes(PersonView person, Session session) {
-        return person.has(Role.SECRETARY)
+        boolean able = person.has(Role.SECRETARY)
                 || advisedTeam(bodies.get(session.body())).contains(person.id());
+        boolean left = person.id().equals(session.secretary()) && hasSecretaryLeft(session.id());
+        return able && (!left || serves(person, session.body()));
+    }
+
+    /** Whether the secretary who was named when the session was convened left the team, or lost the role, before it began. */
+    public boolean hasSecretaryLeft(UUID session) {
+        return table.hasSecretaryLeft(session);
     }
 
     /** Empty unless the body is an advisory council. */
@@ -213,11 +221,11 @@ public class SessionAccess {
         PersonView person = people.current();
         UUID id = person.id();
         return person.has(Role.AUDITOR)
-                || session.secretary().equals(id)
                 || session.seatFor(id).isPresent()
                 || (session.started() != null && session.officers().include(id))
                 || access.bodiesOf(id).contains(session.body())
-                || serves(person, session.body());
+                || serves(person, session.body())
+                || (session.secretary().equals(id) && !hasSecretaryLeft(session.id()));
     }
 
     /** The SQL condition that the user sees the session {@code it}. */
@@ -226,7 +234,7 @@ public class SessionAccess {
         Set<UUID> kept = served.of(person);
         scope.bind(it -> it.param("keptBodies", kept.toArray(UUID[]::new)));
         return """
-                it.secretary = :person OR it.body = ANY (:bodies) OR it.body = ANY (:keptBodies)
+                (it.secretary = :person AND it.secretary_left IS NOT TRUE) OR it.body = ANY (:bodies) OR it.body = ANY (:keptBodies)
                 OR it.id = ANY (ARRAY(SELECT session FROM council_session_seat WHERE holder = :person OR substitute = :person))
                 """;
     }

@@ -24,7 +24,7 @@ public class SessionList {
     /** The acting person sees {@code council_session s}; {@link #bind} gives it what it asks for. */
     public static final String SEEN =
             """
-            (:everything OR s.body = ANY (:bodies) OR s.secretary = :person
+            (:everything OR s.body = ANY (:bodies) OR (s.secretary = :person AND s.secretary_left IS NOT TRUE)
               OR EXISTS (SELECT 1 FROM council_session_seat t WHERE t.session = s.id AND :person IN (t.holder, t.substitute)))
             """;
 

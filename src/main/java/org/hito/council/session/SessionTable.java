@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.council.item.ItemKind;
 import org.hito.platform.NotFound;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.hito.platform.StoredWord;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,30 @@ class SessionTable {
     List<Session> lockOpenRunBy(UUID person) {
         return lockOpen("strpos(officers, ?) > 0", person.toString());
     }
+
+    List<Session> lockConvenedWithSecretary(UUID person) {
+        return all(jdbc.sql(
+                        "SELECT id FROM council_session WHERE status = 'CONVENED' AND secretary = ? AND secretary_left IS NOT TRUE ORDER BY id FOR UPDATE")
+                .param(person)
+                .query(UUID.class)
+                .list());
+    }
+
+    void markSecretaryLeft(UUID session) {
+        jdbc.sql("UPDATE council_session SET secretary_left = true WHERE id = ?")
+                .param(session)
+                .update();
+    }
+
+    boolean hasSecretaryLeft(UUID session) {
+        return ReadOnce.read(new SecretaryLeft(session), () -> jdbc.sql(
+                        "SELECT EXISTS (SELECT 1 FROM council_session WHERE id = ? AND secretary_left)")
+                .param(session)
+                .query(Boolean.class)
+                .single());
+    }
+
+    private record SecretaryLeft(UUID session) {}
 
     private List<Session> lockOpen(String condition, Object value) {
         return all(jdbc.sql("SELECT id FROM council_session WHERE status = 'OPEN' AND " + condition

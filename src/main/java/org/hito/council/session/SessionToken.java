@@ -1,11 +1,14 @@
 package org.hito.council.session;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.Notices;
 import org.springframework.stereotype.Component;
 
 /** Moves the token of {@code council-session} after the session has changed. */
@@ -43,8 +46,15 @@ class SessionToken {
     }
 
     void officersChanged(UUID session) {
-        List<String> audience = table.get(session).taskAudience();
-        tasks.openAt(PROCESS, SessionOfTask.OFFICER_TASKS).stream()
+        address(session, SessionOfTask.OFFICER_TASKS, table.get(session).taskAudience());
+    }
+
+    void secretaryLeft(Session session) {
+        address(session.id(), Set.of("UserTask_RecordAttendance"), List.of(Notices.key("chair", session.body())));
+    }
+
+    private void address(UUID session, Collection<String> elements, List<String> audience) {
+        tasks.openAt(PROCESS, elements).stream()
                 .filter(it -> it.businessKey().equals(session.toString()))
                 .forEach(it -> tasks.address(it, audience));
     }

@@ -92,8 +92,8 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
     @Override
     public FormPrefill prefill(None none) {
         ObjectNode data = json.createObjectNode();
-        team.first(Role.PROFESSIONAL).ifPresent(it -> data.put("professional", it));
-        team.first(Role.SECRETARY).ifPresent(it -> data.put("secretary", it));
+        team.byDefault(Role.PROFESSIONAL).ifPresent(it -> data.put("professional", it));
+        team.byDefault(Role.SECRETARY).ifPresent(it -> data.put("secretary", it));
         return new FormPrefill(data, team.all());
     }
 

@@ -74,12 +74,15 @@ public class NameDirector implements FormCommand<DirectedInitiative, DirectedIni
         return new FormPrefill(null, Map.of("people", candidates(subject.initiative())));
     }
 
-    /** Everybody who has an account, without the director, administrators and auditors; whose seat is in the way is told so. */
+    /** An administrator needs the director role too, and must be named by somebody else. People whose seat is in the way are marked. */
     private List<FormOption> candidates(Initiative initiative) {
         Set<UUID> seated = seats.holders(initiative);
         return people.enabled().stream()
-                .filter(it -> !it.has(Role.ADMINISTRATOR) && !it.has(Role.AUDITOR))
-                .filter(it -> !it.id().equals(initiative.director()))
+                .filter(it -> !it.has(Role.AUDITOR)
+                        && (!it.has(Role.ADMINISTRATOR)
+                                || it.has(Role.DIRECTOR)
+                                        && !it.id().equals(people.current().id())))
+                .filter(it -> !naming.directs(initiative, it.id()))
                 .map(it -> new FormOption(
                         it.username(),
                         seated.contains(it.id())

@@ -1,5 +1,6 @@
 package org.hito.creation.direction;
 
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.command.Redirect;
 import org.hito.command.SubjectLoader;
@@ -13,6 +14,7 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.Team;
 import org.hito.platform.BadInput;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
@@ -28,12 +30,14 @@ public class Naming implements SubjectLoader<DirectedInitiative> {
     private final InitiativeAccess access;
     private final Bodies bodies;
     private final People people;
+    private final Team team;
 
-    Naming(Initiatives initiatives, InitiativeAccess access, Bodies bodies, People people) {
+    Naming(Initiatives initiatives, InitiativeAccess access, Bodies bodies, People people, Team team) {
         this.initiatives = initiatives;
         this.access = access;
         this.bodies = bodies;
         this.people = people;
+        this.team = team;
     }
 
     /** Who directs is told to everybody who knows the initiative, be it by name alone. */
@@ -94,9 +98,31 @@ public class Naming implements SubjectLoader<DirectedInitiative> {
                         () -> new StateMoved("problem.initiative-is.CLOSED"));
     }
 
+    /** Whether the person is the director and has not left the team. A stand-in is not. */
+    boolean directs(Initiative initiative, UUID person) {
+        return person.equals(initiative.director())
+                && team.of(initiative.id()).stream()
+                        .anyMatch(it -> it.person().equals(person)
+                                && it.role().accountRole().equals(Optional.of(Role.DIRECTOR)));
+    }
+
+    /** The director, a stand-in and administrators change the team. */
+    Permission permissionToChangeTeam(Initiative initiative) {
+        return Permission.granted()
+                .unless(
+                        !leads(initiative) && !people.current().has(Role.ADMINISTRATOR),
+                        () -> new NotAllowed("problem.not-changing-team"));
+    }
+
+    /** Whether the current user is the director or a stand-in. */
+    boolean leads(Initiative initiative) {
+        UUID person = people.current().id();
+        return directs(initiative, person) || person.equals(initiative.standIn());
+    }
+
     private boolean names(Initiative initiative) {
         PersonView person = people.current();
-        return person.id().equals(initiative.director())
+        return directs(initiative, person.id())
                 || person.has(Role.ADMINISTRATOR)
                 || (initiative.body() != null && bodies.chairedBy(person.id()).contains(initiative.body()));
     }

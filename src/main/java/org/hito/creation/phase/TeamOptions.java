@@ -10,6 +10,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
+import org.hito.platform.web.Paths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -30,9 +31,11 @@ public class TeamOptions {
         return Map.of("professionals", having(Role.PROFESSIONAL), "secretaries", having(Role.SECRETARY));
     }
 
-    /** The first who may be asked for this. */
-    public Optional<String> first(Role role) {
-        return people.having(role).stream().map(PersonView::username).findFirst();
+    /** The API's default for a new initiative: the first person with the role. Pages preselect nobody. */
+    public Optional<String> byDefault(Role role) {
+        return Paths.isPageRequest()
+                ? Optional.empty()
+                : people.having(role).stream().map(PersonView::username).findFirst();
     }
 
     /** Who has the part in an initiative. */

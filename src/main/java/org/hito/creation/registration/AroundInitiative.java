@@ -24,8 +24,8 @@ public class AroundInitiative {
         return bodies.communityCouncil().orElse(null);
     }
 
-    /** Who was named by username, or the first who has that role. */
+    /** The person with this username and role, or else the default. */
     public @Nullable UUID member(@Nullable String username, Role role) {
-        return team.person(username == null ? team.first(role).orElse(null) : username, role);
+        return team.person(username == null ? team.byDefault(role).orElse(null) : username, role);
     }
 }

@@ -110,8 +110,8 @@ public class RegisterInitiativeStart
     @Override
     public FormPrefill prefill(Origin origin) {
         ObjectNode data = json.createObjectNode();
-        team.first(Role.PROFESSIONAL).ifPresent(it -> data.put("professional", it));
-        team.first(Role.SECRETARY).ifPresent(it -> data.put("secretary", it));
+        team.byDefault(Role.PROFESSIONAL).ifPresent(it -> data.put("professional", it));
+        team.byDefault(Role.SECRETARY).ifPresent(it -> data.put("secretary", it));
         proposed().forEach((phase, day) -> data.put(field(phase), day.toString()));
         return new FormPrefill(data, team.all());
     }

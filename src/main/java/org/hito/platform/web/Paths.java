@@ -9,6 +9,8 @@ import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.springframework.web.context.request.RequestContextHolder;
+import org.springframework.web.context.request.ServletRequestAttributes;
 
 /** The path that was asked for, as the application knows it, also while its error is being answered. */
 public final class Paths {
@@ -19,6 +21,12 @@ public final class Paths {
     private static final Pattern ENCODED = Pattern.compile("(?:%[0-9A-Fa-f]{2})+");
 
     private Paths() {}
+
+    /** Whether the current thread serves a page. False for the API and for background work. */
+    public static boolean isPageRequest() {
+        return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current
+                && !asked(current.getRequest()).startsWith("/api/");
+    }
 
     public static String asked(HttpServletRequest request) {
         Object failed = request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI);

@@ -102,6 +102,12 @@ class IndicatorTable {
         it.series().forEach(series -> begin(it.id(), series));
     }
 
+    void reassign(UUID indicator, UUID responsible) {
+        jdbc.sql("UPDATE results_indicator SET responsible = ? WHERE id = ?")
+                .params(responsible, indicator)
+                .update();
+    }
+
     void begin(UUID indicator, Series series) {
         jdbc.sql("INSERT INTO results_series (indicator, number, begun_at) VALUES (?, ?, ?)")
                 .params(indicator, series.number())

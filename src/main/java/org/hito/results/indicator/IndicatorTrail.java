@@ -3,6 +3,7 @@ package org.hito.results.indicator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
@@ -49,6 +50,12 @@ class IndicatorTrail {
                 .map(it -> Map.<String, Object>of(
                         "value", it.value(), "by", it.by().toString()))
                 .toList();
+    }
+
+    void reassigned(Indicator it, UUID responsible) {
+        trail.record(entry("results.indicator-reassigned", it)
+                .with("unit", it.unit())
+                .with("responsible", responsible.toString()));
     }
 
     void frozen(Indicator it, Baseline baseline) {

@@ -74,6 +74,7 @@ class ResultRecords implements RecordDeclaration {
                         "results.evaluation-designed",
                         "results.firms-measured",
                         "results.indicator-defined",
+                        "results.indicator-reassigned",
                         "results.measured",
                         "results.measurement-corrected",
                         "results.starting-point-frozen",
@@ -106,7 +107,7 @@ class ResultRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                                 INDICATOR,
-                                Set.of("results.indicator-defined"),
+                                Set.of("results.indicator-defined", "results.indicator-reassigned"),
                                 List.of(ID),
                                 List.of(INDICATOR, "unit", "responsible"),
                                 Match.LAST,

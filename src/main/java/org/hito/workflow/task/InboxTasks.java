@@ -87,6 +87,11 @@ public class InboxTasks {
         table.release(people, role + "@" + holder);
     }
 
+    /** Somebody who has left a team gives back every task that they had claimed in its initiative. */
+    public void giveBackAll(UUID person, UUID initiative) {
+        table.release(person, initiative);
+    }
+
     /** Whoever can sign in no more holds back nothing that others may do. */
     @EventListener
     public void accessClosed(PeopleRegister.AccessClosed closed) {

@@ -3,6 +3,7 @@ package org.hito.workflow.task;
 import java.util.function.Predicate;
 import org.hito.identity.PeopleRegister;
 import org.hito.identity.PersonAdded;
+import org.hito.initiative.TeamChanged;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.workflow.assignment.TaskGroups;
 import org.hito.workflow.engine.TaskAssignments;
@@ -36,7 +37,12 @@ class TaskRerouting {
         refresh(task -> task.routing() == TaskRow.Routing.FALLBACK);
     }
 
-    /** The hourly run covers changes that publish no event, such as a new secretary or a reopened account. */
+    @EventListener
+    void on(TeamChanged change) {
+        refresh(task -> change.initiative().equals(task.initiative()));
+    }
+
+    /** The hourly run covers changes that publish no event, such as a reopened account. */
     @OnTheHour
     @EventListener(PeopleRegister.AccessClosed.class)
     void refreshAll() {

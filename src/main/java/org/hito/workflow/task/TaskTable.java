@@ -321,6 +321,12 @@ class TaskTable {
                 .update();
     }
 
+    void release(UUID person, UUID initiative) {
+        jdbc.sql("UPDATE inbox_task SET assignee = NULL WHERE state = 'OPEN' AND assignee = ? AND initiative = ?")
+                .params(person, initiative)
+                .update();
+    }
+
     void release(Collection<UUID> people, String audience) {
         jdbc.sql(
                         """

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -12,6 +13,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
+import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Notices;
@@ -27,13 +29,21 @@ public class Colleagues {
     private final People people;
     private final Notices notices;
     private final ApplicationEventPublisher events;
+    private final CurrentActor actor;
 
-    Colleagues(Team team, Initiatives initiatives, People people, Notices notices, ApplicationEventPublisher events) {
+    Colleagues(
+            Team team,
+            Initiatives initiatives,
+            People people,
+            Notices notices,
+            ApplicationEventPublisher events,
+            CurrentActor actor) {
         this.team = team;
         this.initiatives = initiatives;
         this.people = people;
         this.notices = notices;
         this.events = events;
+        this.actor = actor;
     }
 
     /** Members who can sign in, by name. The current user is included. */
@@ -60,10 +70,14 @@ public class Colleagues {
 
     /** Notifies those of the people who belong to the team, except the current user. */
     void send(String event, UUID initiative, Collection<UUID> to, String title, String path) {
-        PersonView sender = people.current();
+        UUID sender = actor.get().person();
+        String senderName = Optional.ofNullable(sender)
+                .flatMap(people::find)
+                .map(PersonView::displayName)
+                .orElse("");
         Set<UUID> recipients = team.of(initiative).stream()
                 .map(Team.Member::person)
-                .filter(it -> to.contains(it) && !it.equals(sender.id()))
+                .filter(it -> to.contains(it) && !it.equals(sender))
                 .collect(Collectors.toSet());
         if (recipients.isEmpty()) {
             return;
@@ -71,8 +85,16 @@ public class Colleagues {
         notices.put(
                 recipients.stream().map(it -> Notices.key("person", it)).toList(),
                 event,
-                Map.of("sender", sender.displayName(), "title", title, "path", path),
+                Map.of(
+                        "sender",
+                        senderName,
+                        "title",
+                        title,
+                        "name",
+                        initiatives.get(initiative).name(),
+                        "path",
+                        path),
                 initiative);
-        events.publishEvent(new ColleaguesAddressed(event, initiative, recipients, sender.displayName(), title, path));
+        events.publishEvent(new ColleaguesAddressed(event, initiative, recipients, senderName, title, path));
     }
 }

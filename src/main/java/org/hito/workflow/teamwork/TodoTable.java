@@ -2,6 +2,7 @@ package org.hito.workflow.teamwork;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.initiative.Team;
 import org.hito.platform.Cursor;
@@ -87,6 +88,18 @@ class TodoTable {
                 UUID.fromString(form.assignee()),
                 form.due(),
                 id);
+    }
+
+    /** Gives the open to-dos of everybody but the remaining members to one person. */
+    List<Todo> reassign(UUID initiative, Set<UUID> remaining, UUID assignee) {
+        return jdbc.sql(
+                        "WITH changed AS (UPDATE inbox_todo SET assignee = ? WHERE initiative = ? AND NOT done AND assignee <> ALL (?) RETURNING *) "
+                                + SELECT.formatted("changed") + " ORDER BY t.id")
+                .param(assignee)
+                .param(initiative)
+                .param(remaining.toArray(UUID[]::new))
+                .query(ROW)
+                .list();
     }
 
     Todo setDone(UUID id, boolean done) {

@@ -3,16 +3,19 @@ package org.hito.creation.direction.web;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
+import org.hito.command.Commands;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.Body;
+import org.hito.council.body.MoveInitiative;
+import org.hito.creation.direction.AddTeamMember;
 import org.hito.creation.direction.DirectedInitiative;
 import org.hito.creation.direction.Naming;
-import org.hito.identity.People;
-import org.hito.identity.PersonView;
+import org.hito.creation.direction.RemoveTeamMember;
+import org.hito.creation.direction.TeamRoster;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
-import org.hito.initiative.Team;
-import org.hito.initiative.TeamRole;
+import org.hito.initiative.TeamGaps;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -20,7 +23,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** Shows the director and the team of an initiative. */
+/** Shows the team of an initiative and its deciding council. */
 @Controller
 @RequestMapping("/initiatives/{id}/direction")
 class DirectionPages {
@@ -29,46 +32,60 @@ class DirectionPages {
     private final DirectionViews views;
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
-    private final Team team;
-    private final People people;
+    private final TeamRoster roster;
+    private final Bodies bodies;
+    private final MoveInitiative move;
+    private final Commands commands;
+    private final TeamGaps gaps;
 
     DirectionPages(
             Naming naming,
             DirectionViews views,
             InitiativeAccess access,
             InitiativeFrames frames,
-            Team team,
-            People people) {
+            TeamRoster roster,
+            Bodies bodies,
+            MoveInitiative move,
+            Commands commands,
+            TeamGaps gaps) {
         this.naming = naming;
         this.views = views;
         this.access = access;
         this.frames = frames;
-        this.team = team;
-        this.people = people;
+        this.roster = roster;
+        this.bodies = bodies;
+        this.move = move;
+        this.commands = commands;
+        this.gaps = gaps;
     }
 
     @GetMapping
     String direction(@PathVariable String id, Model model) {
         Initiative initiative = naming.visible(Ids.ofInitiative(id));
-        model.addAttribute("shown", views.view(new DirectedInitiative(initiative)));
+        DirectedInitiative subject = new DirectedInitiative(initiative);
+        model.addAttribute("shown", views.view(subject));
         if (access.seesMoreThanName(initiative)) {
             model.addAttribute("initiative", frames.of(initiative));
-            model.addAttribute("staff", staff(initiative));
         }
+        model.addAttribute("missing", initiative.status().open() ? gaps.missing(initiative.id()) : List.of());
+        model.addAttribute("members", roster.of(initiative));
+        model.addAttribute(
+                "mayRemove",
+                commands.permits(RemoveTeamMember.class, new RemoveTeamMember.Removal(subject, "", "", "")));
+        model.addAttribute(
+                "candidates",
+                commands.permits(AddTeamMember.class, subject) ? roster.candidates(initiative) : Map.of());
+        addCouncil(initiative, model);
         return "creation/direction";
     }
 
-    record StaffMember(String name, TeamRole role) {}
-
-    private List<StaffMember> staff(Initiative initiative) {
-        List<Team.Member> members = team.of(initiative.id()).stream()
-                .filter(member -> !initiative.directors().contains(member.person()))
-                .toList();
-        Map<UUID, PersonView> names =
-                people.all(members.stream().map(Team.Member::person).toList());
-        return members.stream()
-                .flatMap(member -> Stream.ofNullable(names.get(member.person()))
-                        .map(person -> new StaffMember(person.displayName(), member.role())))
-                .toList();
+    private void addCouncil(Initiative initiative, Model model) {
+        UUID council = initiative.body();
+        model.addAttribute("council", council == null ? null : bodies.get(council));
+        MoveInitiative.Movable movable = new MoveInitiative.Movable(initiative);
+        List<Body> destinations = move.permission(movable).isGranted() ? move.destinations(initiative) : List.of();
+        model.addAttribute("destinations", destinations);
+        model.addAttribute(
+                "movable", !destinations.isEmpty() && move.precondition(movable).isGranted());
     }
 }

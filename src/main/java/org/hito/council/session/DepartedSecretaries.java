@@ -1,0 +1,82 @@
+package org.hito.council.session;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BiPredicate;
+import org.hito.council.body.Bodies;
+import org.hito.identity.People;
+import org.hito.identity.PeopleRegister;
+import org.hito.identity.PersonView;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamChanged;
+import org.hito.workflow.task.Notices;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** Takes a convened session away from a secretary who has left the team or lost the role. The chair names another when it begins. */
+@Component
+class DepartedSecretaries {
+
+    private final SessionTable table;
+    private final SessionAccess access;
+    private final SessionToken token;
+    private final Bodies bodies;
+    private final Initiatives initiatives;
+    private final People people;
+    private final Notices notices;
+
+    DepartedSecretaries(
+            SessionTable table,
+            SessionAccess access,
+            SessionToken token,
+            Bodies bodies,
+            Initiatives initiatives,
+            People people,
+            Notices notices) {
+        this.table = table;
+        this.access = access;
+        this.token = token;
+        this.bodies = bodies;
+        this.initiatives = initiatives;
+        this.people = people;
+        this.notices = notices;
+    }
+
+    @EventListener
+    void on(TeamChanged change) {
+        if (!change.joined()) {
+            Initiative initiative = initiatives.get(change.initiative());
+            release(
+                    change.person(),
+                    (person, session) -> (session.body().equals(initiative.body())
+                                    || session.body().equals(initiative.advisoryBody()))
+                            && !access.servedBy(person).contains(session.body()));
+        }
+    }
+
+    @EventListener
+    void on(PeopleRegister.RolesChanged changed) {
+        release(changed.person(), (person, session) -> !access.takesMinutes(person, session));
+    }
+
+    @EventListener
+    void on(PeopleRegister.AccessClosed closed) {
+        release(closed.person(), (person, session) -> true);
+    }
+
+    private void release(UUID id, BiPredicate<PersonView, Session> lost) {
+        for (Session session : table.lockConvenedWithSecretary(id)) {
+            if (lost.test(people.find(id).orElseThrow(), session)) {
+                table.markSecretaryLeft(session.id());
+                token.secretaryLeft(session);
+                notices.put(
+                        List.of(Notices.key("chair", session.body())),
+                        "council.session-without-secretary",
+                        Map.of("body", bodies.get(session.body()).name(), "path", "/sessions/" + session.id()),
+                        null);
+            }
+        }
+    }
+}

@@ -1,0 +1,43 @@
+package org.hito.creation.direction;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.initiative.TeamGaps;
+import org.hito.workflow.task.AwaitedAct;
+import org.hito.workflow.task.AwaitedActs;
+import org.springframework.stereotype.Component;
+
+/** Lists the teams that an administrator must put right. */
+@Component
+class TeamProblems implements AwaitedActs {
+
+    private final TeamGaps gaps;
+    private final People people;
+
+    TeamProblems(TeamGaps gaps, People people) {
+        this.gaps = gaps;
+        this.people = people;
+    }
+
+    @Override
+    public List<AwaitedAct> mine() {
+        if (!people.current().has(Role.ADMINISTRATOR)) {
+            return List.of();
+        }
+        return Stream.concat(
+                        gaps.withoutDirector().stream().map(it -> line("team.awaited.director", it)),
+                        gaps.mismatches().stream().map(it -> line("team.awaited.mismatch", it)))
+                .toList();
+    }
+
+    private static AwaitedAct line(String key, TeamGaps.Gap gap) {
+        return new AwaitedAct(
+                key,
+                Map.of("name", gap.name(), "person", Objects.requireNonNullElse(gap.person(), "")),
+                "/initiatives/" + gap.initiative() + "/direction");
+    }
+}

@@ -1,0 +1,52 @@
+package org.hito.results.indicator;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.initiative.DirectionPassed;
+import org.hito.initiative.Successors;
+import org.hito.initiative.TeamChanged;
+import org.hito.initiative.TeamRole;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Reassigns the indicators of people who are no longer the director or a professional of their initiative. */
+@Component
+@Transactional(propagation = Propagation.MANDATORY)
+class IndicatorHandover {
+
+    private final Successors successors;
+    private final IndicatorTable table;
+    private final IndicatorTrail trail;
+
+    IndicatorHandover(Successors successors, IndicatorTable table, IndicatorTrail trail) {
+        this.successors = successors;
+        this.table = table;
+        this.trail = trail;
+    }
+
+    @EventListener
+    public void on(TeamChanged change) {
+        if (!change.joined()) {
+            reassign(change.initiative(), change.successor());
+        }
+    }
+
+    @EventListener
+    public void on(DirectionPassed passed) {
+        reassign(passed.initiative(), passed.to());
+    }
+
+    private void reassign(UUID initiative, @Nullable UUID preferred) {
+        successors.in(initiative, preferred, role -> role != TeamRole.SECRETARY).ifPresent(handover -> {
+            for (Indicator indicator : table.of(List.of(initiative))) {
+                if (!handover.remaining().contains(indicator.responsible())) {
+                    table.reassign(indicator.id(), handover.person());
+                    trail.reassigned(indicator, handover.person());
+                }
+            }
+        });
+    }
+}

@@ -1,0 +1,115 @@
+package org.hito.workflow.teamwork;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.audit.Trail;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.initiative.DirectionPassed;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.Successors;
+import org.hito.initiative.Team;
+import org.hito.initiative.TeamChanged;
+import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.Notices;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** After a change of the team: notifies the director and the member, frees claimed tasks and reassigns open to-dos. */
+@Component
+@Transactional(propagation = Propagation.MANDATORY)
+class TeamHandover {
+
+    private final Successors successors;
+    private final TodoTable todos;
+    private final InboxTasks tasks;
+    private final Colleagues colleagues;
+    private final Team team;
+    private final Initiatives initiatives;
+    private final People people;
+    private final Notices notices;
+    private final Trail trail;
+
+    TeamHandover(
+            Successors successors,
+            TodoTable todos,
+            InboxTasks tasks,
+            Colleagues colleagues,
+            Team team,
+            Initiatives initiatives,
+            People people,
+            Notices notices,
+            Trail trail) {
+        this.successors = successors;
+        this.todos = todos;
+        this.tasks = tasks;
+        this.colleagues = colleagues;
+        this.team = team;
+        this.initiatives = initiatives;
+        this.people = people;
+        this.notices = notices;
+        this.trail = trail;
+    }
+
+    @EventListener
+    public void on(TeamChanged change) {
+        UUID initiative = change.initiative();
+        if (!change.joined()) {
+            tasks.giveBack(List.of(change.person()), change.role().modelName(), initiative);
+            if (!team.has(initiative, change.person())) {
+                tasks.giveBackAll(change.person(), initiative);
+            }
+            reassignTodos(initiative, change.successor());
+        }
+        if (initiatives.status(initiative).open()) {
+            announce(change);
+            if (!change.joined() && !team.has(initiative, change.person())) {
+                // Not linked to the initiative, which the person no longer sees.
+                notices.put(
+                        List.of(Notices.key("person", change.person())),
+                        "team.removed",
+                        Map.of("name", initiatives.get(initiative).name(), "path", "/initiatives"),
+                        null);
+            }
+        }
+    }
+
+    @EventListener
+    public void on(DirectionPassed passed) {
+        reassignTodos(passed.initiative(), passed.to());
+    }
+
+    private void reassignTodos(UUID initiative, @Nullable UUID preferred) {
+        successors.in(initiative, preferred, role -> true).ifPresent(handover -> {
+            for (Todo todo : todos.reassign(initiative, handover.remaining(), handover.person())) {
+                trail.record(TeamworkRecords.TODOS.entry(TeamworkRecords.EDITED, todo));
+                notices.withdraw(todo.path());
+            }
+        });
+    }
+
+    private void announce(TeamChanged change) {
+        UUID initiative = change.initiative();
+        Set<UUID> recipients = team.of(initiative).stream()
+                .filter(it -> it.role().accountRole().equals(Optional.of(Role.DIRECTOR))
+                        || it.person().equals(change.successor())
+                        || change.joined() && it.person().equals(change.person()))
+                .map(Team.Member::person)
+                .collect(Collectors.toSet());
+        colleagues.send(
+                (change.joined() ? "team.joined." : "team.left.")
+                        + change.role().accountRole().orElseThrow(),
+                initiative,
+                recipients,
+                people.find(change.person()).map(PersonView::displayName).orElse(""),
+                "/initiatives/" + initiative + "/direction");
+    }
+}
