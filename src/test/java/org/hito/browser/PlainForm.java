@@ -102,6 +102,35 @@ final class PlainForm {
         return this;
     }
 
+    /** Picks an option of a drop-down list, or a radio button, by its text. */
+    PlainForm pick(String name, String label) {
+        String value = PlainVisitor.all(form, "select", "label")
+                .flatMap(it -> name.equals(it.getAttributeValue("name"))
+                        ? PlainVisitor.all(it, "option")
+                                .filter(option -> PlainVisitor.text(option).contains(label))
+                        : PlainVisitor.all(it, "input")
+                                .filter(box -> name.equals(box.getAttributeValue("name"))
+                                        && PlainVisitor.text(it).contains(label)))
+                .map(it -> it.getAttributeValue("value"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("No option " + label + " in " + name));
+        return fields.stream().anyMatch(it -> it.name().equals(name) && it.isBox())
+                ? choose(name, value)
+                : fill(name, value);
+    }
+
+    /** Ticks exactly the boxes with these values. */
+    PlainForm tick(String name, String... values) {
+        fields.stream()
+                .filter(it -> it.name().equals(name) && it.isBox())
+                .forEach(it -> it.on = List.of(values).contains(it.value));
+        return this;
+    }
+
+    boolean has(String name) {
+        return fields.stream().anyMatch(it -> it.name().equals(name));
+    }
+
     PlainForm choose(String name, String value) {
         fields.stream()
                 .filter(it -> it.name().equals(name) && it.isBox())

@@ -14,6 +14,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,31 +35,66 @@ final class PlainVisitor {
 
     static final DOMMarkupParser PARSER = new DOMMarkupParser(ParseConfiguration.htmlConfiguration());
 
+    private final CookieManager cookies = new CookieManager();
     private final HttpClient http;
     private final URI base;
     private URI at;
     private INestableNode page;
 
-    PlainVisitor(int port, String session) {
+    /** Somebody who has not signed in. */
+    PlainVisitor(int port) {
         base = URI.create("http://127.0.0.1:" + port);
-        CookieManager cookies = new CookieManager();
-        HttpCookie cookie = new HttpCookie("SESSION", session);
-        cookie.setPath("/");
-        cookie.setVersion(0);
-        cookies.getCookieStore().add(base, cookie);
         http = HttpClient.newBuilder()
                 .followRedirects(Redirect.NORMAL)
                 .cookieHandler(cookies)
                 .build();
     }
 
+    PlainVisitor(int port, String session) {
+        this(port);
+        HttpCookie cookie = new HttpCookie("SESSION", session);
+        cookie.setPath("/");
+        cookie.setVersion(0);
+        cookies.getCookieStore().add(base, cookie);
+    }
+
     PlainVisitor open(String path) {
-        assertThat(take(request(base.resolve(path)).GET())).as(path).isEqualTo(200);
+        return open(path, 200);
+    }
+
+    PlainVisitor open(String path, int status) {
+        assertThat(take(request(base.resolve(path)).GET())).as(path).isEqualTo(status);
         return this;
+    }
+
+    String session() {
+        return cookies.getCookieStore().get(base).stream()
+                .filter(it -> it.getName().equals("SESSION"))
+                .findFirst()
+                .orElseThrow()
+                .getValue();
     }
 
     String path() {
         return at.getPath();
+    }
+
+    /** The text of the whole page, with notices and the footer. */
+    String text() {
+        return text(page).replaceAll("\\s+", " ");
+    }
+
+    /** Opens the first link that has this text and whose target starts with the prefix. */
+    PlainVisitor follow(String prefix, String label) {
+        return open(link(prefix, label).orElseThrow(() -> new AssertionError("No link to " + label + " on " + at)));
+    }
+
+    Optional<String> link(String prefix, String label) {
+        return all(page, "a")
+                .filter(it -> text(it).contains(label))
+                .map(it -> HtmlUtils.htmlUnescape(it.getAttributeValue("href")))
+                .filter(it -> it.startsWith(prefix))
+                .findFirst();
     }
 
     /** The targets of the links inside elements of this CSS class. */
@@ -88,6 +124,17 @@ final class PlainVisitor {
     PlainForm formTo(String path) {
         return form(it ->
                 Objects.requireNonNullElse(it.getAttributeValue("action"), "").endsWith(path));
+    }
+
+    /** The first form with this target that also contains the text. */
+    PlainForm formTo(String path, String label) {
+        return form(it ->
+                Objects.requireNonNullElse(it.getAttributeValue("action"), "").endsWith(path)
+                        && text(it).contains(label));
+    }
+
+    PlainVisitor send(PlainForm form) {
+        return send(form, "");
     }
 
     private PlainForm form(Predicate<Element> wanted) {
