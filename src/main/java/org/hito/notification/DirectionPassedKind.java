@@ -2,6 +2,7 @@ package org.hito.notification;
 
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -73,7 +74,7 @@ class DirectionPassedKind implements NoticeKind {
         String path = what.equals(DirectionKind.SUCCESSOR.name())
                 ? "/initiatives"
                 : "/initiatives/" + initiative + "/direction";
-        return Optional.of(News.of(Set.of(from, to), "notification.direction-" + what, path)
+        return Optional.of(News.of(Set.copyOf(List.of(from, to)), "notification.direction-" + what, path)
                 .with("from", name(from))
                 .with("to", name(to))
                 .with(

@@ -18,6 +18,7 @@ import org.hito.initiative.DirectionKind;
 import org.hito.initiative.Initiative;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -99,7 +100,11 @@ public class NameDirector implements FormCommand<DirectedInitiative, DirectedIni
         Initiative initiative = subject.initiative();
         NameDirectorForm form = validate(initiative, input);
         UUID person = person(form.person());
-        seats.permission(initiative, person).require();
+        seats.permission(initiative, person)
+                .unless(
+                        form.kind() == DirectionKind.STAND_IN && person.equals(initiative.director()),
+                        () -> new StateMoved("problem.former-director-stands-in"))
+                .require();
         handOver.to(initiative, person, form.kind() == DirectionKind.STAND_IN ? form.until() : null, form.grounds());
         return naming.changed(initiative);
     }

@@ -201,6 +201,40 @@ class TeamChangesTest extends HonestActs {
     }
 
     @Test
+    void aDirectorWhoseRoleWasRemovedByMistakeCanBeNamedAgain() {
+        mailbox.create(stage.director());
+        roles(stage.director());
+        roles(stage.director(), "DIRECTOR");
+        String route = "POST " + initiative + "/direction";
+        String director = username(stage.director());
+
+        api.call(
+                409,
+                admin,
+                route,
+                Map.of(
+                        "data",
+                        Map.of(
+                                "kind",
+                                "STAND_IN",
+                                "person",
+                                director,
+                                "until",
+                                calendar.today().plusDays(9),
+                                "grounds",
+                                "Se quitó por error")));
+        api.call(
+                200,
+                admin,
+                route,
+                Map.of("data", Map.of("kind", "SUCCESSOR", "person", director, "grounds", "Se quitó por error")));
+
+        assertThat(team()).contains(director + " DIRECTOR");
+        assertThat(scene.waiting(stage)).isNotEmpty();
+        assertThat(mailbox.of(stage.director())).anyMatch(it -> it.kind().equals("DIRECTION"));
+    }
+
+    @Test
     void aDirectorWhoLeavesWhileAwayDoesNotComeBack() {
         UUID standIn = scene.person("stand-in", "DIRECTOR");
         api.call(
