@@ -22,7 +22,7 @@ class CouncilDays {
     private static final String DAYS =
             """
             SELECT *, %2$s AS seen FROM (
-              SELECT s.id, s.body, s.secretary, s.planned, s.minutes, b.name || ', ' || s.place AS title, s.ended IS NOT NULL AS over,
+              SELECT s.id, s.body, s.secretary, s.secretary_left, s.planned, s.minutes, b.name || ', ' || s.place AS title, s.ended IS NOT NULL AS over,
                 row_number() OVER (PARTITION BY span.first ORDER BY s.planned, b.name || ', ' || s.place COLLATE "C", s.id) AS number
               FROM council_session_view s JOIN council_body_view b ON b.id = s.body JOIN %1$s ON s.planned >= span.begins AND s.planned < span.ends
               WHERE s.planned >= (:begins::timestamptz[])[1] AND s.status <> 'CANCELLED' AND (%2$s OR s.body = ANY (ARRAY(
