@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.hito.identity.community.SettingChanged;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
+import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
@@ -83,7 +84,8 @@ public class RegionChanges {
         }
         EligibilityRules.Current rules = eligibility.current();
         Map<UUID, Enrolment> last = enrolments.last(initiative);
-        List<Organisation> moved = organisations.firms(last.keySet()).stream()
+        List<Organisation> moved = organisations.known(last.keySet()).stream()
+                .filter(it -> it.kind() == ActorKind.FIRM)
                 .filter(it ->
                         crossed(rules.region(), it.municipality(), excluded(Objects.requireNonNull(last.get(it.id())))))
                 .sorted(Comparator.comparing(Organisation::name))

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.camunda.bpm.model.dmn.HitPolicy;
 import org.hito.workflow.region.DmnTable.Column;
 import org.hito.workflow.region.DmnTable.Rule;
@@ -23,6 +24,9 @@ final class DecisionCheck {
 
     /** The other shipped tables treat "no matching rule" as "nothing to report". */
     private static final String NEEDS_A_RESULT = "indicator-reading";
+
+    /** Inputs that a standard table gained after a release. Copies of the released table lack them, and stay valid. */
+    private static final Set<String> OPTIONAL_INPUTS = Set.of("inRegion");
 
     private final String file;
     private final DmnTable table;
@@ -92,12 +96,15 @@ final class DecisionCheck {
     }
 
     private boolean checkReplacement(DmnTable original) {
-        List<String> columns = original.columns().map(Column::signature).toList();
-        if (table.inputs().size() != original.inputs().size()
+        List<Column> inputs = expectedInputs(original);
+        List<Column> expected =
+                Stream.concat(inputs.stream(), original.outputs().stream()).toList();
+        List<String> columns = expected.stream().map(Column::signature).toList();
+        if (table.inputs().size() != inputs.size()
                 || !table.columns()
                         .map(Column::name)
                         .toList()
-                        .equals(original.columns().map(Column::name).toList())) {
+                        .equals(expected.stream().map(Column::name).toList())) {
             faults.add(ModelFault.error(file, "", "dmn-columns", String.join(", ", columns)));
             return false;
         }
@@ -114,6 +121,13 @@ final class DecisionCheck {
             report("", "dmn-columns", String.join(", ", columns));
         }
         return sameTypes;
+    }
+
+    private List<Column> expectedInputs(DmnTable original) {
+        Set<String> present = table.inputs().stream().map(Column::name).collect(Collectors.toSet());
+        return original.inputs().stream()
+                .filter(it -> present.contains(it.name()) || !OPTIONAL_INPUTS.contains(it.name()))
+                .toList();
     }
 
     private static Set<String> textResults(DmnTable table) {
@@ -144,7 +158,7 @@ final class DecisionCheck {
     }
 
     private void checkRules() {
-        List<Column> columns = (shipped == null ? table : shipped).inputs();
+        List<Column> columns = shipped == null ? table.inputs() : expectedInputs(shipped);
         List<List<FeelCell>> cells = IntStream.range(0, columns.size())
                 .mapToObj(it -> inputCells(columns.get(it), it))
                 .toList();

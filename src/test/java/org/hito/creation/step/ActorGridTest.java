@@ -16,6 +16,7 @@ import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.RegisteredActor;
 import org.hito.organisation.register.Standing;
 import org.hito.testing.Answer;
+import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,6 +49,7 @@ class ActorGridTest {
 
     @BeforeEach
     void openTheStep() {
+        new Api(mvc, as).setting(scene.person("admin", "ADMINISTRATOR"), "REGION", "Bello\nItagüí");
         stage = scene.registered();
         scene.workUntil(stage, "identify-actors");
     }
