@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.platform.StoredWord;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -101,7 +102,7 @@ class PeopleQueries {
                         """
                         SELECT p.id, p.username, p.display_name, true AS enabled, p.organisation, p.service,
                           ARRAY(SELECT r.role FROM person_role r WHERE r.person = p.id) AS roles,
-                          t.id AS token, t.scope, t.topics, t.last_used_at
+                          t.id AS token, t.scope, t.topics, t.areas, t.last_used_at
                         FROM access_token t JOIN person p ON p.id = t.person
                         WHERE t.hash = :hash AND t.expires_at > :now AND p.enabled AND (:demo OR NOT p.demo)
                         """)
@@ -111,10 +112,12 @@ class PeopleQueries {
                 .query((row, n) -> {
                     OffsetDateTime used = row.getObject("last_used_at", OffsetDateTime.class);
                     Array topics = row.getArray("topics");
+                    Array areas = row.getArray("areas");
                     TokenGrant grant = new TokenGrant(
                             row.getObject("token", UUID.class),
                             TokenScope.valueOf(row.getString("scope")),
-                            topics == null ? null : List.of((String[]) topics.getArray()));
+                            topics == null ? null : List.of((String[]) topics.getArray()),
+ areas == null ? null : Stream.of((String[]) areas.getArray()).map(TokenArea::valueOf).toList());
                     return new TokenHolder(view(row, n), grant, used == null ? null : used.toInstant());
                 })
                 .optional();

@@ -39,7 +39,7 @@ public class TokenPolicy {
     }
 
     /** What a page offers for a new token. */
-    public record Options(List<TokenScope> scopes, LocalDate usualDay, LocalDate lastDay) {}
+    public record Options(List<TokenScope> scopes, List<TokenArea> areas, LocalDate usualDay, LocalDate lastDay) {}
 
     public Options options(PersonView owner) {
         LocalDate usual = calendar.dayOf(clock.instant().plus(settings.tokenLifetime()));
@@ -49,6 +49,7 @@ public class TokenPolicy {
                 Stream.of(TokenScope.values())
                         .filter(it -> it.permission(owner).isGranted())
                         .toList(),
+                Stream.of(TokenArea.values()).filter(it -> it != TokenArea.WEBHOOKS || owner.has(Role.ADMINISTRATOR)).toList(),
                 usual.isAfter(last) ? last : usual,
                 last);
     }
@@ -64,9 +65,10 @@ public class TokenPolicy {
         TokenScope scope = scope(request.scope(), check);
         Instant expiresAt = expiry(request.expiresAt(), check);
         List<String> topics = topics(request.topics(), scope, check);
+        List<TokenArea> areas = areas(request.areas(), scope, check);
         check.enforce();
         scope.permission(owner).require();
-        return new TokenTerms(owner.id(), name == null ? null : name.strip(), scope, expiresAt, topics);
+        return new TokenTerms(owner.id(), name == null ? null : name.strip(), scope, expiresAt, topics, areas);
     }
 
     private PersonView serviceAccount(PersonView issuer, UUID id) {
@@ -128,6 +130,21 @@ public class TokenPolicy {
             check.refuse("topics", "pattern", MAX_TOPICS, MAX_TOPIC);
         }
         return topics;
+    }
+
+    private static @Nullable List<TokenArea> areas(@Nullable List<@Nullable String> sent, TokenScope scope, PersonRules.Check check) {
+        if (sent == null) {
+            return null;
+        }
+        List<TokenArea> areas = Stream.of(TokenArea.values()).filter(it -> sent.contains(it.name())).toList();
+        if (scope == TokenScope.WORKER) {
+            check.refuse("areas", "hidden");
+        } else if (sent.isEmpty()) {
+            check.refuse("areas", "required");
+        } else if (areas.size() < sent.stream().distinct().count()) {
+            check.refuse("areas", "option", List.of(TokenArea.values()));
+        }
+        return areas;
     }
 
     private static boolean isTopic(String text) {

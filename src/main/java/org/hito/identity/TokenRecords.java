@@ -23,7 +23,7 @@ class TokenRecords implements RecordDeclaration {
     private static final String NAME = "token";
     private static final String PAGE = "/tokens";
     private static final List<String> FIELDS =
-            List.of("owner", "tokenName", "tokenScope", "tokenExpiry", "tokenTopics");
+            List.of("owner", "tokenName", "tokenScope", "tokenExpiry", "tokenTopics", "tokenAreas");
 
     private final TrailedRows rows;
 
@@ -55,7 +55,8 @@ class TokenRecords implements RecordDeclaration {
                                 NAME,
                                 """
                                 SELECT id AS token, person AS "owner", name AS "tokenName", scope AS "tokenScope",
-                                  expires_at AS "tokenExpiry", to_json(topics) AS "tokenTopics:json"
+                                  expires_at AS "tokenExpiry", to_json(topics) AS "tokenTopics:json",
+                          to_json(areas) AS "tokenAreas:json"
                                 FROM access_token
                                 """),
                         (event, value) -> event.equals(REVOKED)

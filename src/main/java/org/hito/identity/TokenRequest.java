@@ -1,6 +1,7 @@
 package org.hito.identity;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
+import io.swagger.v3.oas.annotations.media.ArraySchema;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ public record TokenRequest(
                 String expiresAt,
         @Schema(description = "The topics of a WORKER token; every topic if absent") @Nullable
                 List<@Nullable String> topics,
+        @ArraySchema(
+                arraySchema = @Schema(description = "The parts of the API that the token may call; all if absent"),
+                schema = @Schema(implementation = TokenArea.class)) @Nullable List<@Nullable String> areas,
         @Schema(description = "For administrators: the service account that will own the token") @Nullable
                 UUID serviceAccount,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)

@@ -9,6 +9,13 @@ import org.jspecify.annotations.Nullable;
  * The validated properties of a new token.
  *
  * @param topics null for every topic, and for scopes other than WORKER
+ * @param areas null for the whole API
  */
 public record TokenTerms(
-        UUID owner, @Nullable String name, TokenScope scope, Instant expiresAt, @Nullable List<String> topics) {}
+        UUID owner, @Nullable String name, TokenScope scope, Instant expiresAt, @Nullable List<String> topics, @Nullable List<TokenArea> areas) {
+
+    /** A token that is not limited to some areas. */
+    public TokenTerms(UUID owner, @Nullable String name, TokenScope scope, Instant expiresAt, @Nullable List<String> topics) {
+        this(owner, name, scope, expiresAt, topics, null);
+    }
+}

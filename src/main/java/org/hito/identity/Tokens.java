@@ -34,7 +34,7 @@ public class Tokens {
 
     private static final String VALID =
             """
-            SELECT t.id, t.name, t.scope, t.topics, t.created_at, t.expires_at, t.last_used_at,
+            SELECT t.id, t.name, t.scope, t.topics, t.areas, t.created_at, t.expires_at, t.last_used_at,
               p.id AS owner_id, p.display_name AS owner_name, p.service AS owner_service_account
             FROM access_token t JOIN person p ON p.id = t.person WHERE t.expires_at > :now
             """;
@@ -74,8 +74,7 @@ public class Tokens {
             UUID id,
             @Nullable String name,
             TokenScope scope,
-            @Nullable List<String> topics,
-            Instant createdAt,
+            @Nullable List<String> topics, @Nullable List<TokenArea> areas, Instant createdAt,
             Instant expiresAt,
             @Nullable Instant lastUsedAt,
             TokenOwner owner) {
@@ -111,10 +110,11 @@ public class Tokens {
         Made made = new Made(
                 UUID.randomUUID(), SecretToken.random(), terms.expiresAt().truncatedTo(ChronoUnit.MICROS));
         List<String> topics = terms.topics();
+        List<String> areas = terms.areas() == null ? null : terms.areas().stream().map(TokenArea::name).toList();
         jdbc.sql(
                         """
-                        INSERT INTO access_token (id, person, hash, created_at, expires_at, name, scope, topics)
-                        VALUES (:id, :person, :hash, :now, :expires, :name, :scope, :topics::text[])
+                        INSERT INTO access_token (id, person, hash, created_at, expires_at, name, scope, topics, areas)
+                        VALUES (:id, :person, :hash, :now, :expires, :name, :scope, :topics::text[], :areas::text[])
                         """)
                 .param("id", made.id)
                 .param("person", terms.owner())
@@ -124,13 +124,14 @@ public class Tokens {
                 .param("name", terms.name())
                 .param("scope", terms.scope().name())
                 .param("topics", topics == null ? null : topics.toArray(String[]::new))
+                .param("areas", areas == null ? null : areas.toArray(String[]::new))
                 .update();
         TrailEntry entry = entry(issuer.equals(terms.owner()) ? TokenRecords.MADE : TokenRecords.ISSUED, made.id)
                 .with("owner", terms.owner().toString())
                 .with("tokenName", terms.name())
                 .with("tokenScope", terms.scope().name())
                 .with("tokenExpiry", made.expiresAt.toString())
-                .with("tokenTopics", topics);
+                .with("tokenTopics", topics).with("tokenAreas", areas);
         return currentActor.as(Actor.person(issuer), () -> {
             trail.record(entry);
             return made;

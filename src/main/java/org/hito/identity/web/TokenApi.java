@@ -14,6 +14,7 @@ import org.hito.identity.OpenToFirms;
 import org.hito.identity.PersonView;
 import org.hito.identity.SecondFactor;
 import org.hito.identity.SignIn;
+import org.hito.identity.TokenArea;
 import org.hito.identity.TokenGrant;
 import org.hito.identity.TokenPolicy;
 import org.hito.identity.TokenRequest;
@@ -72,14 +73,13 @@ class TokenApi {
             Instant expiresAt,
             @Nullable String name,
             TokenScope scope,
-            @Nullable List<String> topics) {}
+            @Nullable List<String> topics, @Nullable List<TokenArea> areas) {}
 
     record OwnToken(
             UUID id,
             @Nullable String name,
             TokenScope scope,
-            @Nullable List<String> topics,
-            Instant createdAt,
+            @Nullable List<String> topics, @Nullable List<TokenArea> areas, Instant createdAt,
             Instant expiresAt,
             @Nullable Instant lastUsedAt,
             boolean current) {}
@@ -112,7 +112,7 @@ class TokenApi {
         Tokens.Made made = tokens.make(known.id(), terms);
         return ResponseEntity.status(HttpStatus.CREATED)
                 .body(new NewToken(
-                        made.id(), made.token(), made.expiresAt(), terms.name(), terms.scope(), terms.topics()));
+                        made.id(), made.token(), made.expiresAt(), terms.name(), terms.scope(), terms.topics(), terms.areas()));
     }
 
     @GetMapping
@@ -124,7 +124,7 @@ class TokenApi {
                                 it.id(),
                                 it.name(),
                                 it.scope(),
-                                it.topics(),
+                                it.topics(), it.areas(),
                                 it.createdAt(),
                                 it.expiresAt(),
                                 it.lastUsedAt(),

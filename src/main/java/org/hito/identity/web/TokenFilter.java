@@ -5,8 +5,10 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.hito.identity.TokenArea;
 import org.hito.identity.TokenHolder;
 import org.hito.identity.TokenScope;
 import org.hito.identity.Tokens;
@@ -70,13 +72,15 @@ class TokenFilter extends OncePerRequestFilter {
 
     private static Permission permission(TokenHolder holder, HttpServletRequest request) {
         TokenScope scope = holder.grant().scope();
+        List<TokenArea> areas = holder.grant().areas();
         return scope.permission(holder.person())
                 .unless(
                         scope == TokenScope.READ && !SAFE_METHODS.contains(request.getMethod()),
                         () -> new NotAllowed("problem.token-reads-only"))
                 .unless(
                         scope == TokenScope.WORKER && !ENGINE.matches(request),
-                        () -> new NotAllowed("problem.token-works-only"));
+                        () -> new NotAllowed("problem.token-works-only"))
+.unless(areas != null && !TokenArea.covers(areas, request), () -> new NotAllowed("problem.token-area", String.valueOf(areas)));
     }
 
     private static void authenticate(TokenHolder holder) {

@@ -10,6 +10,7 @@ import org.hito.identity.PeopleDirectory;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.ServiceAccounts;
+import org.hito.identity.TokenArea;
 import org.hito.identity.TokenPolicy;
 import org.hito.identity.TokenRequest;
 import org.hito.identity.TokenScope;
@@ -28,6 +29,7 @@ import org.springframework.web.servlet.ModelAndView;
 @Controller
 class TokenPages {
 
+    private static final String ALL_AREAS = "ALL";
     private static final String VIEW = "identity/tokens";
 
     private final Tokens tokens;
@@ -44,9 +46,16 @@ class TokenPages {
         this.accounts = accounts;
     }
 
-    /** @param topics separated by commas */
-    record TokenForm(
-            @Nullable String name, @Nullable String scope, @Nullable String expiresAt, @Nullable String topics) {
+    /**
+     * @param topics separated by commas
+     * @param areas the ticked boxes, after a blank value that the form always sends
+     */
+    public record TokenForm(
+            @Nullable String name, @Nullable String scope, @Nullable String expiresAt, @Nullable String topics, @Nullable List<String> areas) {
+
+        public boolean has(String area) {
+            return areas != null && areas.contains(area);
+        }
 
         TokenRequest toRequest(@Nullable UUID serviceAccount) {
             return new TokenRequest(
@@ -54,8 +63,8 @@ class TokenPages {
                     scope,
                     expiresAt,
                     topics == null || topics.isBlank() ? null : List.of(topics.split(",", -1)),
-                    serviceAccount,
-                    null);
+                    areas == null || has(ALL_AREAS) || TokenScope.WORKER.name().equals(scope) ? null : areas.stream().filter(it -> !it.isEmpty()).toList(),
+                    serviceAccount, null);
         }
     }
 
@@ -118,7 +127,7 @@ class TokenPages {
                 .putIfAbsent(
                         "entered",
                         new TokenForm(
-                                "", TokenScope.READ.name(), options.usualDay().toString(), ""));
+                                "", TokenScope.READ.name(), options.usualDay().toString(), "", List.of(TokenArea.TABLES.name())));
         return page.addObject("owner", owner).addObject("options", options).addObject("tokens", tokens.of(owner.id()));
     }
 }

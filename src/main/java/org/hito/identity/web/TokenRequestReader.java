@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 class TokenRequestReader {
 
-    private static final Pattern FIELD = Pattern.compile("name|scope|expiresAt|topics|serviceAccount");
+    private static final Pattern FIELD = Pattern.compile("name|scope|expiresAt|topics|areas|serviceAccount");
 
     private final JsonMapper json;
     private final InputChecks checks;

@@ -20,14 +20,18 @@ import com.jayway.jsonpath.JsonPath;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.identity.PersonView;
 import org.hito.identity.TestPeople;
+import org.hito.identity.TokenArea;
 import org.hito.identity.TokenScope;
 import org.hito.identity.TokenTerms;
 import org.hito.identity.Tokens;
@@ -42,6 +46,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.http.HttpMethod;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
@@ -135,6 +140,10 @@ class TokensTest {
                 "{'expiresAt':'soon'} | expiresAt | type",
                 "{'scope':'READ','topics':['a']} | topics | hidden",
                 "{'scope':'WORKER','topics':[]} | topics | pattern",
+                "{'areas':[]} | areas | required",
+                "{'areas':['TABLES','MONEY']} | areas | option",
+                "{'areas':[null]} | areas | option",
+                "{'scope':'WORKER','areas':['TABLES']} | areas | hidden",
                 "{'scope':'WORKER','topics':[null]} | topics | pattern"
             })
     void invalidFieldsAreNamed(String body, String field, String code) throws Exception {
@@ -178,6 +187,70 @@ class TokensTest {
                                 .with(withToken(token)))
                 .andExpect(status().isForbidden())
                 .andExpect(jsonPath("$.detail", containsString("solo lectura"))));
+    }
+
+    @Test
+    void aTableTokenIsRejectedOnEveryOtherRoute() throws Exception {
+        String token = field(create("{'areas':['TABLES']}").andExpect(jsonPath("$.areas[0]").value("TABLES")), "token");
+
+        mvc.perform(get("/api/tables").with(withToken(token))).andExpect(status().isOk());
+        assertThat(reachedBy(token)).containsExactlyInAnyOrder("GET /api/me", "GET /api/tables", "GET /api/tables/{name}.csv", "GET /api/tables/{name}.json", "GET /api/tables/{name}.xlsx");
+    }
+
+    @Test
+    void aFinanceTokenRecordsMoneyAndChangesNoOrganisation() throws Exception {
+        String token = field(create("{'areas':['FINANCE']}"), "token");
+
+        assertThat(reachedBy(token))
+                .contains("POST /api/contributions", "POST /api/projects/{id}/spendings", "GET /api/actors", "GET /api/actors/{id}/statement.pdf", "GET /api/actors/{id}/statement/proof.zip")
+                .filteredOn(it -> !it.startsWith("GET"))
+                .isNotEmpty()
+                .allMatch(it -> it.matches("POST /api/(contributions.*|charges.*|documents|.*/(spendings|expenses))"));
+        assertThat(isInArea(token, HttpMethod.GET, "/api/forms/record-receipt")).isTrue();
+        assertThat(isInArea(token, HttpMethod.GET, "/api/forms/record-need")).isFalse();
+    }
+
+    @Test
+    void noAreaMergesErasesOrDownloadsTheCommunity() throws Exception {
+        String areas = Stream.of(TokenArea.values()).map(it -> "'" + it + "'").collect(Collectors.joining(","));
+
+        assertThat(reachedBy(field(create("{'areas':[" + areas + "]}"), "token")))
+                .contains("PUT /api/actors/{id}", "POST /api/indicators/{id}/measurements", "GET /api/events", "POST /api/webhooks")
+                .noneMatch(it -> it.matches(".*(merge|eras|takeout|backup|people|audit|tokens).*"));
+    }
+
+    @Test
+    void thePageOffersTheNarrowestTokenAndNeverReadsNoAreaAsAll() throws Exception {
+        RequestPostProcessor visitor = as.visitor(owner.id());
+
+        assertThat(mvc.perform(get("/me/tokens").with(visitor)).andReturn().getResponse().getContentAsString())
+                .contains("value=\"TABLES\" checked")
+                .doesNotContain("value=\"ALL\" checked");
+        mvc.perform(post("/me/tokens").param("areas", "").with(visitor)).andExpect(status().is(422));
+        mvc.perform(post("/me/tokens").param("areas", "", "TABLES").with(visitor)).andExpect(status().isOk());
+
+        assertThat(tokens.of(owner.id())).singleElement().returns(List.of(TokenArea.TABLES), Tokens.Listed::areas);
+    }
+
+    /** The API routes that the token's areas do not reject. */
+    private List<String> reachedBy(String token) throws Exception {
+        List<String> reached = new ArrayList<>();
+        for (var info : mappings.getHandlerMethods().keySet()) {
+            for (RequestMethod method : info.getMethodsCondition().getMethods()) {
+                for (String pattern : info.getPatternValues()) {
+                    String path = pattern.replaceAll("\\{(\\w+):(?:[^{}]|\\{[^}]*})*}", "{$1}");
+                    if (path.startsWith("/api/") && isInArea(token, method.asHttpMethod(), path.replaceAll("\\{\\w+}", "1"))) {
+                        reached.add(method + " " + path);
+                    }
+                }
+            }
+        }
+        return reached;
+    }
+
+    private boolean isInArea(String token, HttpMethod method, String path) throws Exception {
+        var response = mvc.perform(request(method, path).with(withToken(token))).andReturn().getResponse();
+        return response.getStatus() != 403 || !response.getContentAsString().contains("solo sirve para las");
     }
 
     @Test
