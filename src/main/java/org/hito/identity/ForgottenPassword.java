@@ -98,7 +98,7 @@ public class ForgottenPassword {
                             "identity.forgotten.letter",
                             Map.of("username", it.username()),
                             passwords
-                                            .link(it.id(), "identity.password-link-asked")
+                                            .mailedLink(it.id())
                                             .path()
                                     + (to.equals("/") ? "" : "&to=" + URLEncoder.encode(to, StandardCharsets.UTF_8))));
                 }));

@@ -1,5 +1,7 @@
 package org.hito.identity;
 
+import java.time.Clock;
+import java.util.UUID;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.ProblemException;
 import org.springframework.security.crypto.password.PasswordEncoder;
@@ -14,24 +16,27 @@ public class FreshPassword {
     private final PersonRules rules;
     private final SignInThrottle throttle;
     private final CurrentActor currentActor;
+    private final Clock clock;
 
     FreshPassword(
             PersonRepository people,
             PasswordEncoder passwords,
             PersonRules rules,
             SignInThrottle throttle,
-            CurrentActor currentActor) {
+            CurrentActor currentActor, Clock clock) {
         this.people = people;
         this.passwords = passwords;
         this.rules = rules;
         this.throttle = throttle;
         this.currentActor = currentActor;
+        this.clock = clock;
     }
 
     /**
      * Is it the password of the acting person? Somebody without a password here has none that could be right.
      *
      * @throws org.hito.platform.TooMany after too many failures
+     * @throws FieldsRefused if the password is right, but was recently set through a mailed link
      */
     public boolean isOfActing(String typed) {
         Person person = people.findById(currentActor.person()).orElseThrow();
@@ -42,7 +47,15 @@ public class FreshPassword {
             return false;
         }
         throttle.succeeded(person.username, own);
+        person.passwordDelay(clock.instant()).ifPresent(left -> {
+            throw rules.check().refuse("password", "min", left.plusHours(1).minusNanos(1).toHours()).refused();
+        });
         return true;
+    }
+
+    /** False while a password that was set through a mailed link is too recent to prove the identity. */
+    public boolean isTrusted(UUID person) {
+        return people.findById(person).orElseThrow().passwordDelay(clock.instant()).isEmpty();
     }
 
     /** Whether the acting person has a password at all. */

@@ -72,7 +72,7 @@ public class IdentityChecks {
         session().ifPresent(it -> it.removeAttribute(PASSED));
     }
 
-    private static Optional<HttpSession> session() {
+    static Optional<HttpSession> session() {
         return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes attributes
                 ? Optional.ofNullable(attributes.getRequest().getSession(false))
                 : Optional.empty();

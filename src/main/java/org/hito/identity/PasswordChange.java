@@ -1,6 +1,7 @@
 package org.hito.identity;
 
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
@@ -24,6 +25,9 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 @Component
 public class PasswordChange {
+
+    /** How long a password that was set through a mailed link does not count for signing or adding a credential. */
+    public static final Duration RESET_DELAY = Duration.ofHours(24);
 
     private final PersonRepository people;
     private final JdbcClient jdbc;
@@ -104,20 +108,32 @@ public class PasswordChange {
     void byAdministrator(UUID id, String fresh) {
         Person person = person(id);
         rules.check().password("password", fresh, person.username).enforce();
+        if (!isActing(id)) {
+            person.passwordTrustedFrom = null;
+        }
         set(person, fresh, null, "identity.password-set");
     }
 
-    /** For whoever has judged who may. */
+    /** A link that somebody hands over, or an invitation. The caller has checked the permission. */
     Link link(UUID id) {
-        return link(id, "identity.password-link-made");
+        Person person = person(id);
+        // Administrators cannot end their own delay.
+        boolean delayed = isActing(id) && person.passwordDelay(clock.instant()).isPresent();
+        return link(person, "identity.password-link-made", delayed);
     }
 
-    /** @param event how it stands in the trail */
-    Link link(UUID id, String event) {
-        Person person = person(id);
+    /** A link that anybody can have sent to the person's mailbox. */
+    Link mailedLink(UUID id) {
+        return link(person(id), "identity.password-link-asked", true);
+    }
+
+    private Link link(Person person, String event, boolean delayed) {
         Link link = new Link(SecretToken.random(), clock.instant().plus(settings.linkLifetime()));
         transaction.executeWithoutResult(status -> {
-            link.store(jdbc, id);
+            link.store(jdbc, person.id);
+            if (delayed) {
+                jdbc.sql("UPDATE password_link SET delayed = true WHERE person = ?").param(person.id).update();
+            }
             trail.record(PeopleRegister.entry(event, person));
         });
         return link;
@@ -138,7 +154,12 @@ public class PasswordChange {
     /** Returns the person whose password was set. */
     public UUID byLink(String token, String fresh) {
         PersonView known = ofLink(token).orElseThrow(() -> new NotFound("problem.password-link-gone"));
-        chosen(known.id(), fresh, () -> {});
+        boolean delayed = jdbc.sql("SELECT delayed FROM password_link WHERE hash = ?")
+                .param(SecretToken.hash(token))
+                .query(Boolean.class)
+                .optional()
+                .orElse(true);
+        choose(known.id(), fresh, delayed ? clock.instant().plus(RESET_DELAY) : null, () -> {});
         return known.id();
     }
 
@@ -148,7 +169,12 @@ public class PasswordChange {
      * @param also done in the same transaction
      */
     public void chosen(UUID id, String fresh, Runnable also) {
+        choose(id, fresh, null, also);
+    }
+
+    private void choose(UUID id, String fresh, @Nullable Instant trustedFrom, Runnable also) {
         Person person = person(id);
+        person.passwordTrustedFrom = trustedFrom;
         rules.check().password("password", fresh, person.username).enforce();
         currentActor.as(Actor.person(id), () -> {
             set(person, fresh, null, "identity.password-changed", also);
@@ -191,6 +217,10 @@ public class PasswordChange {
         jdbc.sql("DELETE FROM password_link WHERE person = :person")
                 .param("person", person)
                 .update();
+    }
+
+    private boolean isActing(UUID id) {
+        return id.equals(currentActor.get().person());
     }
 
     private Person person(UUID id) {

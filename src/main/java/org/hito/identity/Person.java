@@ -1,7 +1,9 @@
 package org.hito.identity;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -27,6 +29,10 @@ class Person {
 
     @Nullable
     String passwordHash;
+
+    /** From when a password that was set through a mailed link proves the identity. Null for any other password. */
+    @Nullable
+    Instant passwordTrustedFrom;
 
     boolean enabled;
 
@@ -66,6 +72,11 @@ class Person {
         this.demo = demo;
         this.createdAt = createdAt;
         this.version = version;
+    }
+
+    /** How long the password still does not prove the identity. Empty if it does. */
+    Optional<Duration> passwordDelay(Instant now) {
+        return Optional.ofNullable(passwordTrustedFrom).filter(now::isBefore).map(it -> Duration.between(now, it));
     }
 
     Set<Role> roles() {

@@ -13,14 +13,18 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.council.minutes.MinutesScene;
 import org.hito.identity.ForgottenPassword;
+import org.hito.identity.NewCredentials;
 import org.hito.platform.MovableClock;
 import org.hito.testing.Answer;
+import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.junit.jupiter.api.AfterEach;
@@ -39,6 +43,7 @@ import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilde
 @MailTest
 class SignInByMailTest {
 
+    private static final String PASSWORD = "una puerta bien cerrada";
     private static final String PAGE = "/decisions?q=sede&after=1";
     private static final Pattern LINK = Pattern.compile("/(?:sign-in/link|new-password)\\?token=([\\w-]+)&to=(\\S+)");
 
@@ -65,6 +70,12 @@ class SignInByMailTest {
 
     @Autowired
     MovableClock clock;
+
+    @Autowired
+    MinutesScene minutes;
+
+    @Autowired
+    NewCredentials credentials;
 
     private UUID member;
 
@@ -120,7 +131,7 @@ class SignInByMailTest {
         switch (change) {
             case "expired" -> clock.advance(Duration.ofMinutes(16));
             case "switched off" -> set("SIGN_IN_LINKS", "OFF");
-            default -> administer(patch("/api/people/" + member), change);
+            default -> administer(200, patch("/api/people/" + member), change);
         }
 
         assertThat(confirm(link, browser).getStatus()).isEqualTo(404);
@@ -178,6 +189,97 @@ class SignInByMailTest {
         assertThat(send(ballot).getRedirectedUrl()).isEqualTo(signIn);
     }
 
+    @Test
+    void a_mailed_link_adds_no_passkey_until_the_password_is_confirmed() throws Exception {
+        administer(204, put("/api/people/" + member + "/password"), "{\"password\":\"" + PASSWORD + "\"}");
+        Cookie browser = request(member);
+        Cookie session = confirm(link(member), browser).getCookie("SESSION");
+
+        assertThat(mayAddPasskey(session)).isFalse();
+        assertThat(send(post("/me/passkeys").with(csrf()).cookie(session)).getRedirectedUrl()).isEqualTo("/me/passkeys");
+        assertThat(send(get("/me/passkeys").cookie(session)).getContentAsString()).contains("La llave no se agregó");
+        assertThat(confirmPassword(session, "not the password")).contains("La contraseña no es correcta");
+        assertThat(mayAddPasskey(session)).isFalse();
+
+        confirmPassword(session, PASSWORD);
+
+        assertThat(mayAddPasskey(session)).isTrue();
+        clock.advance(Duration.ofMinutes(6));
+        assertThat(mayAddPasskey(session)).isFalse();
+    }
+
+    @Test
+    void a_password_that_was_reset_by_mail_signs_and_adds_a_passkey_only_after_a_day() throws Exception {
+        UUID secretary = account("SECRETARY");
+        String signatures = "POST /api" + minutes.awaitingSignatureOf(secretary) + "/signatures";
+        Api api = new Api(mvc, as);
+        Cookie session = resetByMail(secretary);
+
+        assertThat(mayAddPasskey(session)).isFalse();
+        assertThat(confirmPassword(session, PASSWORD)).contains("Espere 24 h");
+        api.call(204, secretary, "PUT /api/me/password", Map.of("current", PASSWORD, "password", PASSWORD + "!"));
+        Map<String, String> signature = Map.of("password", PASSWORD + "!", "statement", "Firmo el acta");
+        clock.advance(Duration.ofHours(23));
+        assertThat(api.call(422, secretary, signatures, signature).toString()).contains("Espere 1 h");
+
+        clock.advance(Duration.ofHours(1));
+
+        api.call(200, secretary, signatures, signature);
+    }
+
+    @Test
+    void only_another_administrator_ends_the_delay() throws Exception {
+        UUID administrator = account("ADMINISTRATOR");
+        resetByMail(administrator);
+
+        assertThat(mayAddPasskey(resetByLink(administrator, administrator))).isFalse();
+        assertThat(mayAddPasskey(resetByLink(administrator, as.view("admin").id()))).isTrue();
+    }
+
+    @Test
+    void a_password_that_was_reset_by_mail_creates_no_required_passkey() throws Exception {
+        set("PASSKEYS", "DEMANDED");
+
+        Cookie session = resetByMail(account("SECRETARY"));
+
+        assertThat(send(get("/sign-in/passkey").cookie(session)).getContentAsString())
+                .contains("24 horas después")
+                .doesNotContain("data-passkey=");
+    }
+
+    @Test
+    void a_new_credential_is_announced_to_its_owner() {
+        community.inTransaction(() -> {
+            credentials.announce(member, "identity.passkey.letter", "Mi teléfono", "/me/passkeys");
+            credentials.announce(member, "identity.elsewhere.letter", "Keycloak", "/me/accounts");
+            return member;
+        });
+
+        assertThat(String.join("", mails(member))).contains("llave «Mi teléfono»", "cuenta de Keycloak");
+    }
+
+    private Cookie resetByMail(UUID person) throws Exception {
+        forgotten.ask(address(person), PAGE, person.toString()).join();
+        return send(form("/new-password", link(person)).param("password", PASSWORD)).getCookie("SESSION");
+    }
+
+    private Cookie resetByLink(UUID person, UUID administrator) throws Exception {
+        String path = new Api(mvc, as).call(201, administrator, "POST /api/people/" + person + "/password-link", null).get("path").asString();
+        return send(post(path).with(csrf()).param("password", PASSWORD)).getCookie("SESSION");
+    }
+
+    private boolean mayAddPasskey(Cookie session) throws Exception {
+        MockHttpServletResponse page = send(get("/me/passkeys").cookie(session));
+        assertThat(page.getStatus()).isEqualTo(200);
+        return page.getContentAsString().contains("data-passkey=\"create\"");
+    }
+
+    /** Returns the page that follows. */
+    private String confirmPassword(Cookie session, String password) throws Exception {
+        send(post("/me/password-check").with(csrf()).cookie(session).param("password", password).param("to", "/me/passkeys"));
+        return send(get("/me/passkeys").cookie(session)).getContentAsString();
+    }
+
     private UUID account(String role) {
         UUID person = community.person("member", role);
         jdbc.sql("UPDATE person SET email = ?, password_hash = 'unused' WHERE id = ?")
@@ -231,11 +333,11 @@ class SignInByMailTest {
     }
 
     private void set(String setting, String value) {
-        administer(put("/api/community/" + setting), "{\"value\":\"" + value + "\"}");
+        administer(200, put("/api/community/" + setting), "{\"value\":\"" + value + "\"}");
     }
 
-    private void administer(MockHttpServletRequestBuilder request, String json) {
+    private void administer(int status, MockHttpServletRequestBuilder request, String json) {
         Answer.of(
-                mvc, 200, request.contentType("application/json").content(json).with(as.person("admin")));
+                mvc, status, request.contentType("application/json").content(json).with(as.person("admin")));
     }
 }

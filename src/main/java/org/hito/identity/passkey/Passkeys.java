@@ -9,6 +9,7 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.IdentityCheck;
 import org.hito.identity.IdentityCheckSource;
+import org.hito.identity.NewCredentials;
 import org.hito.identity.PasskeyRule;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -33,6 +34,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Component("passkeys")
 public class Passkeys implements SecondFactor, IdentityCheckSource {
 
+    public static final String PAGE = "/me/passkeys";
     public static final String CHECK = "/me/passkey-check";
 
     private static final int LONGEST_LABEL = 60;
@@ -45,6 +47,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
     private final ObjectProvider<SeatsOfPerson> seats;
     private final CurrentActor currentActor;
     private final Trail trail;
+    private final NewCredentials credentials;
 
     Passkeys(
             PasskeyTable table,
@@ -53,7 +56,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
             People people,
             ObjectProvider<SeatsOfPerson> seats,
             CurrentActor currentActor,
-            Trail trail) {
+            Trail trail, NewCredentials credentials) {
         this.table = table;
         this.ceremony = ceremony;
         this.rule = rule;
@@ -61,6 +64,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
         this.seats = seats;
         this.currentActor = currentActor;
         this.trail = trail;
+        this.credentials = credentials;
     }
 
     public boolean offered() {
@@ -121,6 +125,7 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
         if (made) {
             currentActor.as(Actor.person(person.id()), () -> {
                 trail.record(entry("identity.passkey-added", person));
+                credentials.announce(person.id(), "identity.passkey.letter", checked(label), PAGE);
                 return person;
             });
         }

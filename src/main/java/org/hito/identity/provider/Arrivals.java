@@ -6,6 +6,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.identity.NewCredentials;
 import org.hito.identity.People;
 import org.hito.identity.PeopleByRule;
 import org.hito.identity.PersonView;
@@ -38,6 +39,7 @@ public class Arrivals {
     private final CurrentActor currentActor;
     private final Trail trail;
     private final ApplicationEventPublisher events;
+    private final NewCredentials credentials;
 
     Arrivals(
             JoinedAccounts accounts,
@@ -48,7 +50,7 @@ public class Arrivals {
             People people,
             CurrentActor currentActor,
             Trail trail,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events, NewCredentials credentials) {
         this.accounts = accounts;
         this.rules = rules;
         this.byRule = byRule;
@@ -58,6 +60,7 @@ public class Arrivals {
         this.currentActor = currentActor;
         this.trail = trail;
         this.events = events;
+        this.credentials = credentials;
     }
 
     /** Roles are those of this moment. Empty for whoever is nobody here; a person who is shut out comes back as such. */
@@ -92,6 +95,10 @@ public class Arrivals {
         if (known.isEmpty()) {
             currentActor.as(Actor.person(person), () -> record("identity.account-joined", person, account.provider()));
             newcomers.arrived(account);
+            // Somebody who accepts an invitation is not signed in yet, and has no other credential.
+            if (person.equals(currentActor.get().person())) {
+                credentials.announce(person, "identity.elsewhere.letter", providers.name(account.provider()), MyAccounts.PAGE);
+            }
         }
         follow(person, known.map(JoinedAccounts.Joined::id).orElseGet(() -> accounts.add(person, account)), account);
         events.publishEvent(new AccountJoined(person));

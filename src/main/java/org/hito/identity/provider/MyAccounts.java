@@ -11,6 +11,8 @@ import org.springframework.stereotype.Component;
 @Component
 public class MyAccounts {
 
+    public static final String PAGE = "/me/accounts";
+
     private final JoinedAccounts accounts;
     private final Providers providers;
     private final CurrentActor currentActor;

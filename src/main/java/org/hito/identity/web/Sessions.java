@@ -11,6 +11,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.hito.identity.IdentityCheck.CheckMethod;
+import org.hito.identity.NewCredentials;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.SecondFactor;
@@ -41,6 +43,7 @@ public class Sessions {
     private final SecurityContextRepository contexts;
     private final CsrfTokenRepository csrfTokens;
     private final Clock clock;
+    private final NewCredentials credentials;
 
     Sessions(
             SignIn signIn,
@@ -48,13 +51,14 @@ public class Sessions {
             ObjectProvider<SecondFactor> second,
             SecurityContextRepository contexts,
             CsrfTokenRepository csrfTokens,
-            Clock clock) {
+            Clock clock, NewCredentials credentials) {
         this.signIn = signIn;
         this.people = people;
         this.second = second;
         this.contexts = contexts;
         this.csrfTokens = csrfTokens;
         this.clock = clock;
+        this.credentials = credentials;
     }
 
     /**
@@ -69,8 +73,12 @@ public class Sessions {
         private static final long serialVersionUID = 1;
     }
 
-    /** Who has shown a password and not yet the rest; to everything else still a stranger. */
-    private record HalfIn(UUID person, @Nullable Elsewhere elsewhere, Instant since) implements Serializable {
+    /**
+     * Who has shown a password and not yet the rest; to everything else still a stranger.
+     *
+     * @param method null after a mailed link
+     */
+    private record HalfIn(UUID person, @Nullable Elsewhere elsewhere, Instant since, @Nullable CheckMethod method) implements Serializable {
 
         @Serial
         private static final long serialVersionUID = 1;
@@ -95,11 +103,20 @@ public class Sessions {
             @Nullable Elsewhere elsewhere,
             HttpServletRequest request,
             HttpServletResponse response) {
+        begin(person, elsewhere, elsewhere == null ? CheckMethod.PASSWORD : CheckMethod.PROVIDER, request, response);
+    }
+
+    /** Such a session proves only access to the mailbox. */
+    void beginByMailedLink(PersonView person, HttpServletRequest request, HttpServletResponse response) {
+        begin(person, null, null, request, response);
+    }
+
+    private void begin(PersonView person, @Nullable Elsewhere elsewhere, @Nullable CheckMethod method, HttpServletRequest request, HttpServletResponse response) {
         if (second.stream().anyMatch(it -> it.askedOf(person, knowPasskeys(request)))) {
             end(request, response);
-            request.getSession().setAttribute(HALF_IN, new HalfIn(person.id(), elsewhere, clock.instant()));
+            request.getSession().setAttribute(HALF_IN, new HalfIn(person.id(), elsewhere, clock.instant(), method));
         } else {
-            enter(person, elsewhere, request, response);
+            enter(person, elsewhere, method, request, response);
         }
     }
 
@@ -118,15 +135,20 @@ public class Sessions {
         return half(request).flatMap(it -> people.find(it.person)).filter(PersonView::enabled);
     }
 
+    /** Whether the first step of the sign-in was strong enough to create the required passkey. */
+    public boolean mayCreateSecondFactor(HttpServletRequest request) {
+        return half(request).filter(it -> it.method != null && credentials.proves(it.person, it.method)).isPresent();
+    }
+
     /** Whoever was half in has shown the rest. */
     public void complete(PersonView person, HttpServletRequest request, HttpServletResponse response) {
-        enter(person, half(request).map(HalfIn::elsewhere).orElse(null), request, response);
+        enter(person, half(request).map(HalfIn::elsewhere).orElse(null), CheckMethod.PASSKEY, request, response);
     }
 
     /** A session that was there before is thrown away with its id, so that nobody can hand out one beforehand. */
     void enter(
             PersonView person,
-            @Nullable Elsewhere elsewhere,
+            @Nullable Elsewhere elsewhere, @Nullable CheckMethod method,
             HttpServletRequest request,
             HttpServletResponse response) {
         if (elsewhere == null) {
@@ -139,6 +161,9 @@ public class Sessions {
         context.setAuthentication(PersonAuthentication.toKeep(person));
         SecurityContextHolder.setContext(context);
         contexts.saveContext(context, request, response);
+        if (method != null) {
+            credentials.presented(request.getSession(), method);
+        }
         if (elsewhere != null && elsewhere.goesOn != null) {
             request.getSession().setAttribute(PROVIDER, elsewhere.goesOn);
         }

@@ -101,7 +101,7 @@ class SignInLinkPages {
         if (sessions.mustCreateSecondFactor(person)) {
             return error(to, HttpStatus.FORBIDDEN, "identity.sign-in-link.passkey-first");
         }
-        sessions.begin(person, request, response);
+        sessions.beginByMailedLink(person, request, response);
         return new ModelAndView("redirect:" + sessions.next(to, request));
     }
 

@@ -100,7 +100,7 @@ class SignInPages {
             HttpServletRequest request,
             HttpServletResponse response) {
         // here everybody may be anybody, with a passkey or without
-        sessions.enter(signIn.asDemoPerson(username), null, request, response);
+        sessions.enter(signIn.asDemoPerson(username), null, null, request, response);
         return "redirect:" + OwnPath.checked(to);
     }
 

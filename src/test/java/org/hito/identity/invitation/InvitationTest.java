@@ -106,12 +106,12 @@ class InvitationTest {
     @Test
     void whereBrowsersUseNoPasskeysThePageSaysSoInsteadOfAskingForOne() throws Exception {
         mvc.perform(get("/me/passkeys").with(as.visitor("admin")))
-                .andExpect(content().string(containsString("data-passkey=\"create\"")));
+                .andExpect(content().string(containsString("id=\"confirm-identity\"")));
         mvc.perform(get("http://127.0.0.1/me/passkeys").with(as.visitor("admin")))
                 .andExpect(content()
                         .string(allOf(
                                 containsString("Use https con un nombre de dominio"),
-                                not(containsString("data-passkey=\"create\"")))));
+                                not(containsString("id=\"confirm-identity\"")))));
     }
 
     @Test

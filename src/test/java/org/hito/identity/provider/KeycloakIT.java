@@ -226,6 +226,7 @@ class KeycloakIT {
         String other = minutes.awaitingSignatureOf(marta);
         api.refused(409, marta, post("/api" + page + "/signatures"), "{\"password\":\"x\",\"statement\":\"Firmo\"}");
 
+        assertThat(checkAddress()).as("Entra rejects max_age=0").contains("prompt=login", "max_age=300");
         assertThat(browser.open(page).follow("Confirmar con Keycloak").path())
                 .as("Keycloak asks again although its session is open")
                 .startsWith("/realms/camara");
@@ -237,6 +238,11 @@ class KeycloakIT {
         assertThat(jdbc.queryForList("SELECT event FROM audit_entry WHERE actor = ?", String.class, marta))
                 .contains("council.minutes-signed")
                 .doesNotContain("council.minutes-signature-refused");
+    }
+
+    private String checkAddress() throws Exception {
+        var request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/sign-in/with/keycloak?fresh=true"));
+        return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.discarding()).headers().firstValue("Location").orElseThrow();
     }
 
     @Test

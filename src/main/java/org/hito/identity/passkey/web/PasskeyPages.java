@@ -4,6 +4,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.UUID;
 import org.hito.command.Irreversible;
 import org.hito.command.NotACommand;
+import org.hito.identity.NewCredentials;
 import org.hito.identity.People;
 import org.hito.identity.passkey.Passkeys;
 import org.hito.identity.web.Sessions;
@@ -20,16 +21,18 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @NotACommand(NotACommand.Reason.SIGN_IN)
 class PasskeyPages {
 
-    private static final String MINE = "redirect:/me/passkeys";
+    private static final String MINE = "redirect:" + Passkeys.PAGE;
 
     private final Passkeys passkeys;
     private final PasskeyForms forms;
     private final People people;
+    private final NewCredentials credentials;
 
-    PasskeyPages(Passkeys passkeys, PasskeyForms forms, People people) {
+    PasskeyPages(Passkeys passkeys, PasskeyForms forms, People people, NewCredentials credentials) {
         this.passkeys = passkeys;
         this.forms = forms;
         this.people = people;
+        this.credentials = credentials;
     }
 
     @GetMapping("/me/passkeys")
@@ -37,7 +40,12 @@ class PasskeyPages {
         ModelAndView page = new ModelAndView("identity/passkeys", "passkeys", passkeys.mine())
                 .addObject("demanded", passkeys.demanded())
                 .addObject("known", Sessions.knowPasskeys(request));
-        return Sessions.knowPasskeys(request) ? forms.toMake(page, people.current(), request) : page;
+        if (!Sessions.knowPasskeys(request)) {
+            return page;
+        }
+        return credentials.confirmation(Passkeys.PAGE)
+                .map(it -> page.addObject("identityConfirmation", it))
+                .orElseGet(() -> forms.toMake(page, people.current(), request));
     }
 
     @PostMapping("/me/passkeys")
@@ -46,6 +54,10 @@ class PasskeyPages {
             @RequestParam(defaultValue = "") String label,
             HttpServletRequest request,
             RedirectAttributes redirect) {
+        if (!credentials.mayAdd(Passkeys.PAGE)) {
+            redirect.addFlashAttribute("identityProblem", "identity.check.expired");
+            return MINE;
+        }
         boolean made = forms.made(people.current(), credential, label, request);
         redirect.addFlashAttribute("notice", made ? "identity.passkey.added" : "identity.passkey.refused");
         redirect.addFlashAttribute("noticeTone", made ? "good" : "bad");

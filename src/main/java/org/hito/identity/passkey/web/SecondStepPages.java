@@ -56,7 +56,7 @@ class SecondStepPages {
         PersonView person = known.get();
         boolean right = passkeys.has(person.id())
                 ? forms.shown(person, credential, request)
-                : forms.made(person, credential, label, request);
+                : sessions.mayCreateSecondFactor(request) && forms.made(person, credential, label, request);
         if (right) {
             sessions.complete(person, request, response);
             return new ModelAndView("redirect:" + OwnPath.checked(to));
@@ -71,6 +71,9 @@ class SecondStepPages {
         ModelAndView page = new ModelAndView("identity/second-step", "has", has)
                 .addObject("to", OwnPath.checked(to))
                 .addObject("name", person.displayName());
-        return has ? forms.toShow(page, person, request) : forms.toMake(page, person, request);
+        if (has) {
+            return forms.toShow(page, person, request);
+        }
+        return sessions.mayCreateSecondFactor(request) ? forms.toMake(page, person, request) : page;
     }
 }

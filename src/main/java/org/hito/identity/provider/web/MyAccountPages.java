@@ -1,8 +1,11 @@
 package org.hito.identity.provider.web;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
+import org.hito.identity.NewCredentials;
 import org.hito.identity.OpenToFirms;
 import org.hito.identity.provider.MyAccounts;
+import org.hito.identity.provider.Providers;
 import org.hito.platform.CurrentActor;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -18,17 +21,23 @@ class MyAccountPages {
     private final MyAccounts accounts;
     private final JoinAccount joining;
     private final CurrentActor currentActor;
+    private final NewCredentials credentials;
+    private final Providers providers;
 
-    MyAccountPages(MyAccounts accounts, JoinAccount joining, CurrentActor currentActor) {
+    MyAccountPages(MyAccounts accounts, JoinAccount joining, CurrentActor currentActor, NewCredentials credentials, Providers providers) {
         this.accounts = accounts;
         this.joining = joining;
         this.currentActor = currentActor;
+        this.credentials = credentials;
+        this.providers = providers;
     }
 
     @GetMapping
     String show(HttpServletRequest request, Model model) {
         model.addAttribute("accounts", accounts.mine());
-        model.addAttribute("ways", joining.ways(currentActor.person(), request));
+        var confirmation = credentials.confirmation(MyAccounts.PAGE).filter(it -> !providers.names().isEmpty());
+        model.addAttribute("identityConfirmation", confirmation.orElse(null));
+        model.addAttribute("ways", confirmation.isPresent() ? List.of() : joining.ways(currentActor.person(), request));
         return "identity/my-accounts";
     }
 }

@@ -8,6 +8,7 @@ import java.net.URL;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.hito.identity.IdentityChecks;
 import org.hito.identity.provider.ProvenAccount;
 import org.hito.platform.NotFound;
 import org.springframework.boot.security.oauth2.client.autoconfigure.ConditionalOnOAuth2ClientRegistrationProperties;
@@ -100,11 +101,14 @@ class OpenIdExchange {
                 new HashMap<>(asked.getAttributes()));
     }
 
-    /** Google cannot be made to authenticate again. It can only report when it last did. */
+    /**
+     * Google cannot be made to authenticate again. It can only report when it last did. With {@code max_age=0}, Entra's
+     * token expires as it is issued.
+     */
     private static Map<String, Object> freshSignIn(ClientRegistration client) {
         return "https://accounts.google.com".equals(client.getProviderDetails().getIssuerUri())
                 ? Map.of("prompt", "select_account", "claims", "{\"id_token\":{\"auth_time\":{\"essential\":true}}}")
-                : Map.of("prompt", "login", "max_age", "0");
+                : Map.of("prompt", "login", "max_age", String.valueOf(IdentityChecks.LIFETIME.toSeconds()));
     }
 
     /**

@@ -1,0 +1,45 @@
+package org.hito.identity.web;
+
+import jakarta.servlet.http.HttpSession;
+import org.hito.command.NotACommand;
+import org.hito.identity.FieldsRefused;
+import org.hito.identity.FreshPassword;
+import org.hito.identity.IdentityCheck;
+import org.hito.identity.NewCredentials;
+import org.hito.identity.OpenToFirms;
+import org.hito.platform.Secret;
+import org.hito.platform.idempotency.Idempotency;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** A signed-in person proves their identity again with their password, before adding a passkey or an account. */
+@Controller
+@OpenToFirms
+@NotACommand(NotACommand.Reason.SIGN_IN)
+class PasswordCheckPages {
+
+    private final FreshPassword passwords;
+    private final NewCredentials credentials;
+
+    PasswordCheckPages(FreshPassword passwords, NewCredentials credentials) {
+        this.passwords = passwords;
+        this.credentials = credentials;
+    }
+
+    @PostMapping("/me/password-check")
+    String check(@RequestParam(defaultValue = "") @Secret String password, @RequestParam @Nullable String to,
+            HttpSession session, RedirectAttributes redirect) {
+        try {
+            if (!Idempotency.preparing(() -> passwords.isOfActing(password))) {
+                throw passwords.wrong();
+            }
+            credentials.presented(session, IdentityCheck.CheckMethod.PASSWORD);
+        } catch (FieldsRefused refused) {
+            redirect.addFlashAttribute("passwordProblem", refused.errors().get(0).message());
+        }
+        return "redirect:" + OwnPath.checked(to);
+    }
+}
