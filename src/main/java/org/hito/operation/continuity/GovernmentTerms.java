@@ -22,7 +22,8 @@ final class GovernmentTerms {
     /** @param years from one end to the next */
     record Term(String territory, String government, LocalDate ends, int years) {
 
-        static Term parse(String line) {
+        /** @param typed whether a person entered it. The server setting also accepts empty parts and any length. */
+        static Term parse(String line, boolean typed) {
             List<String> parts = Stream.of(line.split("\\|", -1))
                     .map(String::strip)
                     .collect(Collectors.toCollection(ArrayList::new));
@@ -30,10 +31,10 @@ final class GovernmentTerms {
                 parts.add(0, EVERYWHERE);
             }
             try {
-                if (parts.size() == 4 && !parts.contains("")) {
+                if (parts.size() == 4 && !(typed && parts.contains(""))) {
                     String day = parts.get(2);
                     int years = Integer.parseInt(parts.get(3));
-                    if (years >= 1 && years <= MAX_YEARS) {
+                    if (years >= 1 && (!typed || years <= MAX_YEARS)) {
                         return new Term(
                                 parts.get(0),
                                 parts.get(1),
@@ -69,9 +70,18 @@ final class GovernmentTerms {
 
     /** @param text terms separated by line breaks or semicolons */
     GovernmentTerms(String text) {
+        this(text, false);
+    }
+
+    /** Also rejects what is probably a typing mistake. */
+    static GovernmentTerms typed(String text) {
+        return new GovernmentTerms(text, true);
+    }
+
+    private GovernmentTerms(String text, boolean typed) {
         this.terms = Stream.of(text.split("[;\\r\\n]"))
                 .filter(it -> !it.isBlank())
-                .map(Term::parse)
+                .map(it -> Term.parse(it, typed))
                 .toList();
     }
 

@@ -68,6 +68,6 @@ class GovernmentTermsSetting implements CommunitySetting {
         if (typed.length() > MAX_LENGTH) {
             throw new BadInput("problem.government-terms-too-long", MAX_LENGTH);
         }
-        return new GovernmentTerms(typed).text();
+        return GovernmentTerms.typed(typed).text();
     }
 }

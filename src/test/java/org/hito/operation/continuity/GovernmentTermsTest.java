@@ -35,10 +35,17 @@ class GovernmentTermsTest {
     void aSettingThatIsWrittenWronglyTellsHowToWriteIt() {
         for (String wrong : List.of(
                 "Antioquia|Gobernación", "*|Nación|2026-08-06|0", "Alcaldía | 31/02/2027 | 4", " | 31/12/2027 | 4")) {
-            assertThatThrownBy(() -> new GovernmentTerms(wrong))
+            assertThatThrownBy(() -> GovernmentTerms.typed(wrong))
                     .isInstanceOfSatisfying(
                             BadInput.class, it -> assertThat(it.args()).containsExactly(wrong.strip()));
         }
+    }
+
+    @Test
+    void theServerSettingAcceptsWhatReleasedVersionsDid() {
+        String stored = new GovernmentTerms("*|Corona|2030-01-01|25;*||2027-12-31|4").text();
+
+        assertThat(new GovernmentTerms(stored).in("Caldas")).extracting(Term::years).containsExactly(25, 4);
     }
 
     @Test
