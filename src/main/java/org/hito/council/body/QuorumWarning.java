@@ -22,7 +22,9 @@ import org.springframework.stereotype.Component;
 class QuorumWarning implements TaskAside {
 
     private static final Set<String> SUBMISSIONS =
-            Set.of("submit-milestone", "plan-year", "report-year", "formulate-project");
+            Set.of("submit-milestone", "plan-year", "report-year");
+    /** Goes to the council only if the amount that the form asks for is large. */
+    private static final String PROJECT = "formulate-project";
     private static final Call WRITTEN_VOTE = new Call(false, false);
 
     private final Initiatives initiatives;
@@ -44,11 +46,13 @@ class QuorumWarning implements TaskAside {
 
     @Override
     public List<String> warnings(TaskFacts task) {
-        if (!SUBMISSIONS.contains(task.form()) || task.initiative() == null) {
+        boolean project = task.form().equals(PROJECT);
+        if (!(project || SUBMISSIONS.contains(task.form())) || task.initiative() == null) {
             return List.of();
         }
         return obstacle(initiatives.get(task.initiativeId()))
                 .map(it -> it.in(texts, LocaleContextHolder.getLocale()))
+.map(it -> project ? texts.getMessage("council.warning.large-project", new Object[] {it}, LocaleContextHolder.getLocale()) : it)
                 .stream()
                 .toList();
     }
