@@ -54,7 +54,7 @@ public final class FormVersion {
     public static Optional<FormVersion> sent() {
         return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes current
                         && "POST".equals(current.getRequest().getMethod())
-                        && !Paths.asked(current.getRequest()).startsWith("/api/")
+                        && Paths.isPageRequest()
                 ? parse(current.getRequest().getParameter(PARAMETER))
                 : Optional.empty();
     }

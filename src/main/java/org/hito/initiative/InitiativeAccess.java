@@ -125,6 +125,15 @@ public class InitiativeAccess {
         return past.there("initiative", "id", id, () -> seen(id));
     }
 
+    /** The initiative, if the current user sees at least its name. */
+    public Initiative known(UUID id) {
+        Initiative initiative = initiatives.get(id);
+        if (sight(initiative) == Sight.NONE) {
+            throw new NotFound("problem.initiative-not-found");
+        }
+        return initiative;
+    }
+
     private Initiative seen(UUID id) {
         Initiative initiative = initiatives.get(id);
         if (!seesMoreThanName(initiative)) {

@@ -59,9 +59,7 @@ public class PassDirection {
             UUID director = initiative.director();
             endStandIn(initiative, now);
             initiative.standIn(person, until);
-            if (team.holds(id, director, TeamRole.DIRECTOR)) {
-                team.change(id, director, TeamRole.DIRECTOR, TeamRole.DIRECTOR_AWAY, now);
-            }
+            team.change(id, director, TeamRole.DIRECTOR, TeamRole.DIRECTOR_AWAY, now);
             team.add(id, person, TeamRole.DIRECTOR, now);
             directions.begin(id, DirectionKind.STAND_IN, person, director, now, until);
             trail.record(entry(id, "initiative.stand-in-named", person, director)
@@ -115,9 +113,7 @@ public class PassDirection {
         if (standIn != null) {
             team.change(initiative.id(), standIn, TeamRole.DIRECTOR, null, now);
             // A director who left in the meantime does not come back.
-            if (team.holds(initiative.id(), initiative.director(), TeamRole.DIRECTOR_AWAY)) {
-                team.change(initiative.id(), initiative.director(), TeamRole.DIRECTOR_AWAY, TeamRole.DIRECTOR, now);
-            }
+            team.change(initiative.id(), initiative.director(), TeamRole.DIRECTOR_AWAY, TeamRole.DIRECTOR, now);
             directions.end(initiative.id(), now);
             initiative.directorIsBack();
         }

@@ -160,10 +160,10 @@ public class Team {
 
     /** One part for another, or none. */
     void change(UUID initiative, UUID person, TeamRole before, @Nullable TeamRole after, Instant since) {
-        jdbc.sql("DELETE FROM initiative_member WHERE initiative = ? AND person = ? AND role = ?")
+        int held = jdbc.sql("DELETE FROM initiative_member WHERE initiative = ? AND person = ? AND role = ?")
                 .params(initiative, person, before.name())
                 .update();
-        if (after != null) {
+        if (held > 0 && after != null) {
             add(initiative, person, after, since);
         }
     }

@@ -14,7 +14,6 @@ import org.springframework.stereotype.Component;
 @Component
 class TeamPlaces implements SeatsToFill {
 
-    private static final List<TeamRole> BESIDE = List.of(TeamRole.PROFESSIONAL, TeamRole.SECRETARY);
 
     private static final String VACANT =
             """
@@ -55,7 +54,7 @@ class TeamPlaces implements SeatsToFill {
     private Stream<Place> places() {
         return jdbc
                 .sql(VACANT)
-                .param(BESIDE.stream().map(Enum::name).toArray(String[]::new))
+                .param(TeamRole.STAFF.stream().map(Enum::name).toArray(String[]::new))
                 .query(Rows.of(Place.class))
                 .list()
                 .stream();
@@ -71,7 +70,7 @@ class TeamPlaces implements SeatsToFill {
     @Override
     public void vacate(UUID person) {
         team.membershipsOf(person).stream()
-                .filter(it -> BESIDE.contains(it.role()))
+                .filter(it -> TeamRole.STAFF.contains(it.role()))
                 .forEach(it -> membership.leave(it.initiative(), person, it.role(), null));
     }
 }

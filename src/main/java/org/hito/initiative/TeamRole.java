@@ -1,5 +1,6 @@
 package org.hito.initiative;
 
+import java.util.List;
 import java.util.Optional;
 import org.hito.identity.Role;
 
@@ -12,6 +13,9 @@ public enum TeamRole {
     SECRETARY,
     /** Another system. It reads and records like a professional, but gets no tasks and is not listed with the team. */
     SERVICE_ACCOUNT;
+
+    /** The roles that the director gives and takes. */
+    public static final List<TeamRole> STAFF = List.of(PROFESSIONAL, SECRETARY);
 
     /** The role of an account on which this membership rests. A service account has none. */
     public Optional<Role> accountRole() {

@@ -13,9 +13,7 @@ import org.hito.command.Target;
 import org.hito.form.FieldError;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.Initiatives;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +40,6 @@ public class MoveInitiative
             @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds) {}
 
     private final Administration administration;
-    private final Initiatives initiatives;
     private final InitiativeAccess access;
     private final Bodies bodies;
     private final BodyTable table;
@@ -51,14 +48,12 @@ public class MoveInitiative
 
     MoveInitiative(
             Administration administration,
-            Initiatives initiatives,
             InitiativeAccess access,
             Bodies bodies,
             BodyTable table,
             BodyOfInitiative assignment,
             CommunityCalendar calendar) {
         this.administration = administration;
-        this.initiatives = initiatives;
         this.access = access;
         this.bodies = bodies;
         this.table = table;
@@ -68,11 +63,7 @@ public class MoveInitiative
 
     @Override
     public Movable find(Target target) {
-        Initiative initiative = initiatives.get(target.id("problem.initiative-not-found"));
-        if (access.sight(initiative) == InitiativeAccess.Sight.NONE) {
-            throw new NotFound("problem.initiative-not-found");
-        }
-        return new Movable(initiative);
+        return new Movable(access.known(target.id("problem.initiative-not-found")));
     }
 
     @Override

@@ -67,7 +67,7 @@ public class AddTeamMember
         if (found.isEmpty()) {
             check.add(FieldError.of("person", username.isEmpty() ? "required" : "option"));
         }
-        TeamRole role = check.choice("role", input.role(), TeamRoster.STAFF.toArray(TeamRole[]::new));
+        TeamRole role = check.choice("role", input.role(), TeamRole.STAFF.toArray(TeamRole[]::new));
         check.validate();
         PersonView person = found.orElseThrow();
         locks.lock(initiative.id());

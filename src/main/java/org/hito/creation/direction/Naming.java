@@ -17,7 +17,6 @@ import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.platform.BadInput;
 import org.hito.platform.NotAllowed;
-import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
@@ -42,11 +41,7 @@ public class Naming implements SubjectLoader<DirectedInitiative> {
 
     /** Who directs is told to everybody who knows the initiative, be it by name alone. */
     public Initiative visible(UUID id) {
-        Initiative initiative = initiatives.get(id);
-        if (access.sight(initiative) == Sight.NONE) {
-            throw new NotFound("problem.initiative-not-found");
-        }
-        return initiative;
+        return access.known(id);
     }
 
     @Override

@@ -86,7 +86,7 @@ public class RemoveTeamMember
         List<TeamRole> held = members.stream()
                 .filter(it -> it.person().equals(person))
                 .map(Team.Member::role)
-                .filter(TeamRoster.STAFF::contains)
+                .filter(TeamRole.STAFF::contains)
                 .toList();
         if (held.isEmpty()) {
             throw new StateMoved("problem.team-remove-director");

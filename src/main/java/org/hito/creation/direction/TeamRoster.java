@@ -31,11 +31,9 @@ public class TeamRoster {
     public record TeamMember(String person, String name, TeamRole role, boolean active) {
 
         public boolean removable() {
-            return STAFF.contains(role);
+            return TeamRole.STAFF.contains(role);
         }
     }
-
-    static final List<TeamRole> STAFF = List.of(TeamRole.PROFESSIONAL, TeamRole.SECRETARY);
 
     private final Team team;
     private final People people;
@@ -70,7 +68,7 @@ public class TeamRoster {
     public Map<TeamRole, List<PersonView>> candidates(Initiative initiative) {
         List<Team.Member> members = team.of(initiative.id());
         Map<TeamRole, List<PersonView>> candidates = new EnumMap<>(TeamRole.class);
-        for (TeamRole role : STAFF) {
+        for (TeamRole role : TeamRole.STAFF) {
             candidates.put(
                     role,
                     people.having(role.accountRole().orElseThrow()).stream()

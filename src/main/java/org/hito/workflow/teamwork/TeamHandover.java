@@ -62,16 +62,17 @@ class TeamHandover {
     @EventListener
     public void on(TeamChanged change) {
         UUID initiative = change.initiative();
+        boolean gone = !change.joined() && !team.has(initiative, change.person());
         if (!change.joined()) {
             tasks.giveBack(List.of(change.person()), change.role().modelName(), initiative);
-            if (!team.has(initiative, change.person())) {
+            if (gone) {
                 tasks.giveBackAll(change.person(), initiative);
             }
             reassignTodos(initiative, change.successor());
         }
         if (initiatives.status(initiative).open()) {
             announce(change);
-            if (!change.joined() && !team.has(initiative, change.person())) {
+            if (gone) {
                 // Not linked to the initiative, which the person no longer sees.
                 notices.put(
                         List.of(Notices.key("person", change.person())),
