@@ -75,7 +75,7 @@ class ApiReplays implements ResponseBodyAdvice<Object> {
     /** Returns an empty view, which tells Spring that the response is written. */
     static ModelAndView replay(StoredResponse stored, HttpServletRequest request, HttpServletResponse response) {
         if (stored.equals(StoredResponse.UNKNOWN)) {
-            throw new AlreadyApplied();
+            throw IdempotencyConflict.alreadyApplied();
         }
         response.setStatus(stored.status());
         response.setHeader(Idempotency.REPLAYED, "true");

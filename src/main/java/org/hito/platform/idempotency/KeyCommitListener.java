@@ -43,7 +43,7 @@ class KeyCommitListener implements TransactionExecutionListener {
         }
         IdempotencyKeys.Saved saved = keys.getObject().save(request);
         if (saved == IdempotencyKeys.Saved.TAKEN) {
-            throw KeyedRequests.keyReused(request);
+            throw IdempotencyConflict.keyReused(request);
         }
         request.applied = saved == IdempotencyKeys.Saved.YES;
     }

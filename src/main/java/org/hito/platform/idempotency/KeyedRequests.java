@@ -10,7 +10,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import org.hito.platform.StateMoved;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.dao.DataAccessException;
@@ -54,12 +53,12 @@ class KeyedRequests {
         try {
             while ((other = running.putIfAbsent(request.id, mine)) != null) {
                 if (!other.done.await(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)) {
-                    throw stillRunning();
+                    throw IdempotencyConflict.stillRunning();
                 }
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw stillRunning();
+            throw IdempotencyConflict.stillRunning();
         }
         return earlierResponse(request);
     }
@@ -120,7 +119,7 @@ class KeyedRequests {
             }
             if (!same) {
                 request.finished = true;
-                throw keyReused(request);
+                throw IdempotencyConflict.keyReused(request);
             }
             if (used.response().complete() || polls == MAX_POLLS) {
                 return Optional.of(used.response());
@@ -145,13 +144,5 @@ class KeyedRequests {
     void forgetSecretForms() {
         Instant oldest = clock.instant().minus(MAX_WAIT);
         secretForms.values().removeIf(it -> it.sentAt.isBefore(oldest));
-    }
-
-    static StateMoved keyReused(KeyedRequest request) {
-        return StateMoved.slip(request.page ? "problem.form-already-sent" : "problem.idempotency-key-used");
-    }
-
-    private static StateMoved stillRunning() {
-        return StateMoved.slip("problem.request-still-running");
     }
 }

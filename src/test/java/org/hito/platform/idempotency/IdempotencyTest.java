@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -90,7 +91,7 @@ class IdempotencyTest {
 
         assertThat(Answer.of(mvc, 201, comment("").content("{ \"mentions\": [], \"text\": \"Hola\" }")))
                 .isEqualTo(first);
-        assertThat(Answer.of(mvc, 409, comment("Otro"))).contains("Idempotency-Key");
+        assertThat(Answer.of(mvc, 409, comment("Otro"))).contains("Idempotency-Key", "urn:hito:problem:idempotency-key-reused");
         Answer.of(mvc, 409, keyed("/api/tasks/" + task + "/claim").with(director));
         assertThat(scene.trail(stage)).isEqualTo(auditLog);
         assertThat(comments()).isOne();
@@ -129,6 +130,27 @@ class IdempotencyTest {
         }
 
         assertThat(second.get()).isEqualTo(first.get());
+        assertThat(comments()).isOne();
+    }
+
+    /** An interrupt ends the wait as the timeout of one minute does. */
+    @Test
+    void aDuplicateThatStopsWaitingGetsItsOwnProblemType() throws Exception {
+        FutureTask<String> first;
+        try (Connection blocker = blockKeys()) {
+            first = start(201, comment("Hola"));
+            awaitBlocked(1);
+            FutureTask<String> second = new FutureTask<>(() -> Answer.of(mvc, 409, comment("Hola")));
+            Thread duplicate = new Thread(second);
+            duplicate.start();
+            await().atMost(Duration.ofMinutes(1)).until(() -> Arrays.stream(duplicate.getStackTrace())
+                    .anyMatch(it -> it.getClassName().equals(KeyedRequests.class.getName())));
+            duplicate.interrupt();
+            assertThat(second.get()).contains("urn:hito:problem:request-in-progress");
+            blocker.rollback();
+        }
+
+        assertThat(Answer.of(mvc, 201, comment("Hola"))).isEqualTo(first.get());
         assertThat(comments()).isOne();
     }
 
