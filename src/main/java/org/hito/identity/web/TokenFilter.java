@@ -33,6 +33,7 @@ class TokenFilter extends OncePerRequestFilter {
     /** Here a READ token also works as the password of HTTP Basic, which Excel and Power BI can store safely. */
     static final RequestMatcher TABLES = PathPatternRequestMatcher.pathPattern("/api/tables/**");
 
+    /** Here a WORKER token does, because Camunda's Spring starter sends nothing else. */
     private static final RequestMatcher ENGINE = PathPatternRequestMatcher.pathPattern("/api/engine/**");
     private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
     private static final String BEARER = "Bearer ";
@@ -65,9 +66,9 @@ class TokenFilter extends OncePerRequestFilter {
             return tokens.holder(header.substring(BEARER.length()).strip());
         }
         return BasicCredentials.parse(header)
-                .filter(it -> TABLES.matches(request))
+                .filter(it -> TABLES.matches(request) || ENGINE.matches(request))
                 .flatMap(it -> tokens.holder(it.password().strip()))
-                .filter(it -> it.grant().scope() == TokenScope.READ);
+                .filter(it -> it.grant().scope() == (TABLES.matches(request) ? TokenScope.READ : TokenScope.WORKER));
     }
 
     private static Permission permission(TokenHolder holder, HttpServletRequest request) {

@@ -45,6 +45,13 @@ class ExternalTaskApi {
         return polling.await(body.maxWait(), () -> fetcher.fetch(body));
     }
 
+    @Operation(summary = "Lock an external task by its id")
+    @PostMapping("/{id}/lock")
+    @ResponseStatus(HttpStatus.NO_CONTENT)
+    void lock(@PathVariable String id, @RequestBody WorkerReports.LockExternalTask body) {
+        reports.lock(id, body);
+    }
+
     @Operation(summary = "Complete an external task with its results")
     @PostMapping("/{id}/complete")
     @ResponseStatus(HttpStatus.NO_CONTENT)

@@ -34,4 +34,8 @@ record ExternalTaskRow(
     boolean hasFailed() {
         return retries != null && retries == 0;
     }
+
+    boolean isLockedAt(Instant now) {
+        return lockedUntil != null && lockedUntil.isAfter(now);
+    }
 }

@@ -46,6 +46,8 @@ class WorkerReports {
             @Nullable Map<String, TypedVariable> variables,
             @Nullable Map<String, TypedVariable> localVariables) {}
 
+    record LockExternalTask(String workerId, Long lockDuration) {}
+
     record ExtendExternalTaskLock(String workerId, Long newDuration) {}
 
     private final CurrentWorker worker;
@@ -122,10 +124,32 @@ class WorkerReports {
                 retries == 0 ? 0 : delay);
     }
 
+    /** Takes a task that a fetch could return, or renews the worker's own lock. */
+    public void lock(String id, LockExternalTask request) {
+        ExternalTaskRow task = lockRows(id);
+        String workerId = WorkerLimits.name("workerId", request.workerId());
+        long duration = WorkerLimits.millis("lockDuration", request.lockDuration(), 1);
+        if (task.hasFailed()) {
+            throw new BadInput("problem.worker.failed");
+        }
+        boolean renewal = task.isLockedAt(clock.instant());
+        if (renewal && !workerId.equals(task.workerId())) {
+            throw new BadInput("problem.worker.locked-by-other");
+        }
+        engine.lock(id, workerId, duration);
+        // As with a fetch, taking an abandoned task again does not postpone its incident.
+        if (renewal || !task.fetched()) {
+            table.restartTimeout(id, clock.instant().plusMillis(duration), true);
+        }
+        if (!task.fetched()) {
+            trail.record(entry(ExternalTaskRecords.FETCHED, task));
+        }
+    }
+
     public void extendLock(String id, ExtendExternalTaskLock request) {
         ExternalTaskRow task = lockedBy(id, request.workerId());
         long duration = WorkerLimits.millis("newDuration", request.newDuration(), 1);
-        if (task.lockedUntil() == null || !task.lockedUntil().isAfter(clock.instant())) {
+        if (!task.isLockedAt(clock.instant())) {
             throw new BadInput("problem.worker.lock-expired");
         }
         engine.lock(id, request.workerId(), duration);
@@ -133,7 +157,7 @@ class WorkerReports {
     }
 
     public void unlock(String id) {
-        ExternalTaskRow task = lock(id);
+        ExternalTaskRow task = lockRows(id);
         engine.unlock(id);
         if (task.timeoutFrom().isAfter(clock.instant())) {
             table.restartTimeout(id, clock.instant(), task.fetched());
@@ -163,7 +187,7 @@ class WorkerReports {
 
     /** As in Camunda, an expired lock is good until another worker fetches the task. */
     private ExternalTaskRow lockedBy(String id, String workerId) {
-        ExternalTaskRow task = lock(id);
+        ExternalTaskRow task = lockRows(id);
         if (!WorkerLimits.name("workerId", workerId).equals(task.workerId())) {
             throw new BadInput("problem.worker.not-locked");
         }
@@ -171,7 +195,7 @@ class WorkerReports {
     }
 
     /** Locks the initiative before the task, as a hold and a migration do. */
-    private ExternalTaskRow lock(String id) {
+    private ExternalTaskRow lockRows(String id) {
         UUID initiative = permitted(table.find(id)).initiative();
         if (initiative != null) {
             locks.lock(initiative);

@@ -3,6 +3,7 @@ package org.hito.workflow.external;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.hito.workflow.logic.ChangedPhase.AMOUNT;
 import static org.hito.workflow.logic.ChangedPhase.asking;
+import static org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors.httpBasic;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
@@ -141,11 +142,11 @@ class ExternalTasksIT extends ReleaseTestBase {
         String own = token;
         token = as.token(account, TokenScope.WORKER, "payroll");
         assertThat(fetch()).isEmpty();
-        List.of("complete", "failure", "bpmnError", "extendLock", "unlock").forEach(it -> call(404, id + "/" + it));
+        List.of("complete", "failure", "bpmnError", "lock", "extendLock", "unlock").forEach(it -> call(404, id + "/" + it));
         token = as.token(account, TokenScope.WRITE);
         call(403, "fetchAndLock", "'maxTasks':1");
         token = own;
-        call(404, id + "/lock");
+        call(404, id + "/priority");
         call(400, "fetchAndLock");
 
         assertThat(fetch().get(0).path("variables").propertyNames()).containsExactly("amount", "reference");
@@ -167,6 +168,45 @@ class ExternalTasksIT extends ReleaseTestBase {
                 .containsEntry("funded", true)
                 .doesNotContainKeys("raw", "amount");
         assertThat(completion(stage).data()).containsEntry("ignoredVariables", List.of("raw", "round"));
+    }
+
+    @Test
+    void aWorkerLocksByIdAndAuthenticatesByHttpBasic() {
+        activate(asking(AMOUNT).accounting().files());
+        Stage stage = waiting(7);
+        String id = fetch().get(0).path("id").asString();
+        String lock = id + "/lock";
+
+        lockAsOther(400, id, token);
+        call(400, lock);
+        call(400, lock, "'lockDuration':0");
+        call(204, lock, "'lockDuration':7200000");
+        clock.advance(Duration.ofMinutes(119));
+        assertThat(fetch()).isEmpty();
+        assertThat(incident(stage)).isEmpty();
+
+        clock.advance(Duration.ofMinutes(1));
+        for (TokenScope other : List.of(TokenScope.READ, TokenScope.WRITE)) {
+            lockAsOther(401, id, as.token(account, other));
+        }
+        lockAsOther(401, id, "wrong");
+        lockAsOther(404, id, as.token(account, TokenScope.WORKER, "payroll"));
+        Answer.of(mvc, 401, get("/api/tables").with(httpBasic("worker", token)));
+        lockAsOther(204, id, token);
+        call(400, id + "/complete", FUNDED);
+        assertThat(creation.trail(stage)).containsOnlyOnce("external-task.fetched");
+
+        call(204, id + "/unlock");
+        call(204, lock, "'lockDuration':1000");
+        call(204, id + "/failure");
+        assertThat(call(400, lock, "'lockDuration':1000").path("message").asString()).contains("reintentos");
+        Answer.of(mvc, 302, post("/incidents/" + id + "/retry").with(as.visitor("admin")));
+        command(stage, "hold");
+        call(409, lock, "'lockDuration':1000");
+        command(stage, "resume");
+        call(204, lock, "'lockDuration':1000");
+        assertThat(creation.trail(stage)).filteredOn("external-task.fetched"::equals).hasSize(2);
+        call(204, id + "/complete", FUNDED);
     }
 
     @Test
@@ -257,6 +297,11 @@ class ExternalTasksIT extends ReleaseTestBase {
         creation.work(stage);
         creation.workOn(stage, "ask", it -> it.put("amount", amount));
         return stage;
+    }
+
+    private void lockAsOther(int status, String id, String password) {
+        var request = post("/api/engine/external-task/" + id + "/lock").with(httpBasic("any name", password));
+        Answer.of(mvc, status, request, "{\"workerId\":\"other\",\"lockDuration\":600000}");
     }
 
     private void revokeToken() {
