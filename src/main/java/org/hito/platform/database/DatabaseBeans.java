@@ -9,15 +9,28 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.flyway.autoconfigure.FlywayConfigurationCustomizer;
 import org.springframework.boot.flyway.autoconfigure.FlywayConnectionDetails;
 import org.springframework.boot.flyway.autoconfigure.FlywayMigrationStrategy;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.jdbc.autoconfigure.JdbcConnectionDetails;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** The two roles, and the migrations that are told about them. */
+/** Configures the connection pool, its health check, the two roles and the migrations. */
 @Configuration(proxyBeanMethods = false)
 class DatabaseBeans {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseBeans.class);
+
+    @Bean
+    static FailFastDataSource.Installer failFastDataSource() {
+        return new FailFastDataSource.Installer();
+    }
+
+    /** Replaces Spring Boot's indicator, which waits for a connection from the pool. */
+    @Bean
+    HealthIndicator dbHealthIndicator(DatabaseMonitor monitor) {
+        return () -> (monitor.check() ? Health.up() : Health.down()).build();
+    }
 
     @Bean
     DatabaseRoles databaseRoles(

@@ -1,34 +1,48 @@
 package org.hito.platform.database;
 
-import com.zaxxer.hikari.HikariDataSource;
 import com.zaxxer.hikari.HikariPoolMXBean;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.sql.SQLException;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Metrics of the connection pool and the disk. */
+/** Metrics of the database, the connection pool and the disk. Runs first, so that other modules do not wait for a lost database. */
 @Component
+@Order(Ordered.HIGHEST_PRECEDENCE)
 class DatabaseMetrics implements MeterBinder {
 
-    private final DataSource source;
+    private final FailFastDataSource source;
+    private final DatabaseMonitor monitor;
     private final DiskRoom room;
+    private final JdbcClient jdbc;
 
-    DatabaseMetrics(DataSource source, DiskRoom room) {
-        this.source = source;
+    DatabaseMetrics(DataSource source, DatabaseMonitor monitor, DiskRoom room, JdbcClient jdbc) throws SQLException {
+        this.source = FailFastDataSource.unwrap(source);
+        this.monitor = monitor;
         this.room = room;
+        this.jdbc = jdbc;
     }
 
     @Override
     public void bindTo(MeterRegistry registry) {
+        boolean up = monitor.check();
+        Gauge.builder("hito.database.up", () -> up ? 1 : 0)
+                .description("1 if the database answers, otherwise 0.")
+                .register(registry);
+        FunctionCounter.builder("hito.database.outages", monitor, DatabaseMonitor::outages)
+                .description("Outages of the database since the start.")
+                .register(registry);
         long free = room.freeMegabytes();
         Gauge.builder("hito.disk.free.megabytes", () -> free)
                 .description("Free space on the disk of the data folder.")
                 .register(registry);
-        HikariPoolMXBean pool = pool();
+        HikariPoolMXBean pool = source.pool().getHikariPoolMXBean();
         if (pool != null) {
             Gauge.builder("hito.pool.active", pool::getActiveConnections)
                     .description("Database connections in use.")
@@ -37,15 +51,11 @@ class DatabaseMetrics implements MeterBinder {
                     .description("Requests that wait for a database connection.")
                     .register(registry);
         }
-    }
-
-    private @Nullable HikariPoolMXBean pool() {
-        try {
-            return source.isWrapperFor(HikariDataSource.class)
-                    ? source.unwrap(HikariDataSource.class).getHikariPoolMXBean()
-                    : null;
-        } catch (SQLException e) {
-            throw new IllegalStateException(e);
+        if (up) {
+            long size = jdbc.sql("SELECT pg_database_size(current_database())").query(Long.class).single();
+            Gauge.builder("hito.database.size.bytes", () -> size)
+                    .description("Size of the database on its disk, including evidence files.")
+                    .register(registry);
         }
     }
 }

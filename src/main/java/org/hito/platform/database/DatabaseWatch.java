@@ -60,7 +60,7 @@ class DatabaseWatch {
                             : "The embedded database has stopped and is started again.");
         }
         if (!full && database.revive()) {
-            LOG.info("The database is back");
+            LOG.info("The embedded database has started again");
         }
     }
 }

@@ -1,6 +1,9 @@
 package org.hito.workflow.engine;
 
 import org.camunda.bpm.engine.ManagementService;
+import org.hito.platform.database.DatabaseMonitor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.stereotype.Component;
@@ -9,16 +12,24 @@ import org.springframework.stereotype.Component;
 @Component
 class EngineHealthIndicator implements HealthIndicator {
 
-    private final ManagementService management;
+    private static final Logger LOG = LoggerFactory.getLogger(EngineHealthIndicator.class);
 
-    EngineHealthIndicator(ManagementService management) {
+    private final ManagementService management;
+    private final DatabaseMonitor database;
+
+    EngineHealthIndicator(ManagementService management, DatabaseMonitor database) {
         this.management = management;
+        this.database = database;
     }
 
     @Override
     public Health health() {
-        return management.getProperties().containsKey("schema.version")
-                ? Health.up().build()
-                : Health.down().build();
+        try {
+            boolean up = database.check() && management.getProperties().containsKey("schema.version");
+            return (up ? Health.up() : Health.down()).build();
+        } catch (RuntimeException e) {
+            LOG.warn("The engine failed its health check", e);
+            return Health.down().build();
+        }
     }
 }

@@ -68,6 +68,12 @@ class MetricsPortIT {
                     .containsExactlyInAnyOrder(
                             "hito_checkpoint_age_seconds",
                             "hito_connections",
+                            "hito_database_outages_total",
+                            "hito_database_size_bytes",
+                            "hito_database_up",
+                            "hito_heap_max_bytes",
+                            "hito_heap_used_bytes",
+                            "hito_server_errors_total",
                             "hito_disk_free_megabytes",
                             "hito_jobs_due",
                             "hito_jobs_stuck",

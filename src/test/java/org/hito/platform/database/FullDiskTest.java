@@ -42,7 +42,7 @@ class FullDiskTest {
             try (Connection back = database.connect(EmbeddedDatabase.OWNER, EmbeddedDatabase.DATABASE)) {
                 assertThat(back.isValid(5)).isTrue();
             }
-            assertThat(output).contains("There is room again", "The database is back");
+            assertThat(output).contains("There is room again", "The embedded database has started again");
         }
     }
 
