@@ -2,6 +2,7 @@ package org.hito.audit;
 
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -33,17 +34,27 @@ public class AuditOutbox {
                 .single();
     }
 
-    /** Removes the oldest entries in the caller's transaction, and returns them in the order in which they were written. */
-    public List<HistoryEntry> take(int limit) {
+    /** @param transaction identifies the transaction that wrote the entry; null if an earlier version queued it */
+    public record QueuedEntry(HistoryEntry entry, @Nullable Long transaction) {}
+
+    /**
+     * Removes the oldest entries in the caller's transaction, and returns them in the order in which they were written. The entries
+     * of one transaction are never split, so there can be more than the limit.
+     */
+    public List<QueuedEntry> take(int limit) {
         return jdbc.sql(
                         """
-                        WITH taken AS (
-                          DELETE FROM audit_outbox WHERE id IN (SELECT id FROM audit_outbox ORDER BY id LIMIT ?) RETURNING *)
-                        %s JOIN taken USING (stream, seq) ORDER BY taken.id
+                        WITH oldest AS (SELECT id, transaction_id FROM audit_outbox ORDER BY id LIMIT ?),
+                        taken AS (
+                          DELETE FROM audit_outbox
+                          WHERE id IN (SELECT id FROM oldest) OR transaction_id IN (SELECT transaction_id FROM oldest)
+                          RETURNING *)
+                        SELECT entries.*, taken.transaction_id
+                        FROM (%s) entries JOIN taken USING (stream, seq) ORDER BY taken.id
                         """
                                 .formatted(History.ENTRIES))
                 .param(limit)
-                .query((row, n) -> history.entry(row))
+                .query((row, n) -> new QueuedEntry(history.entry(row), row.getObject("transaction_id", Long.class)))
                 .list();
     }
 }

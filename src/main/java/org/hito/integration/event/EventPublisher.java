@@ -1,13 +1,17 @@
 package org.hito.integration.event;
 
 import java.sql.Timestamp;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.hito.audit.AuditOutbox;
-import org.hito.audit.HistoryEntry;
+import org.hito.audit.AuditOutbox.QueuedEntry;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordTypes;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -71,13 +75,8 @@ class EventPublisher implements SmartInitializingSingleton {
     /** Returns whether the batch was full. */
     private boolean publishBatch() {
         jdbc.execute("SELECT pg_advisory_xact_lock(hashtext('integration.events'))");
-        List<HistoryEntry> entries = outbox.take(BATCH);
-        List<PublishedEvents> declarations = types.all(PublishedEvents.class);
-        List<NewEvent> events = entries.stream()
-                .flatMap(entry -> declarations.stream().flatMap(declaration -> declaration.sources().stream()
-                        .filter(source -> source.matches(entry))
-                        .map(source -> NewEvent.of(entry, declaration, source.type()))))
-                .toList();
+        List<QueuedEntry> entries = outbox.take(BATCH);
+        List<NewEvent> events = events(entries);
         AtomicLong position = new AtomicLong(Objects.requireNonNull(jdbc.queryForObject(NEXT_POSITION, Long.class)));
         jdbc.batchUpdate(INSERT, events, BATCH, (row, event) -> {
             row.setObject(1, event.id());
@@ -89,6 +88,25 @@ class EventPublisher implements SmartInitializingSingleton {
             row.setString(7, event.path());
             row.setLong(8, position.getAndIncrement());
         });
-        return entries.size() == BATCH;
+        return entries.size() >= BATCH;
     }
+
+    /** One change can write several entries, such as a session's new date and new place. It gives one event. */
+    private List<NewEvent> events(List<QueuedEntry> entries) {
+        List<PublishedEvents> declarations = types.all(PublishedEvents.class);
+        List<NewEvent> events = new ArrayList<>();
+        Map<String, Change> latestOfStream = new HashMap<>();
+        for (QueuedEntry queued : entries) {
+            for (NewEvent event : NewEvent.all(queued.entry(), declarations)) {
+                Change change = new Change(queued.transaction(), event.type(), event.ids());
+                Change previous = latestOfStream.put(queued.entry().stream(), change);
+                if (change.transaction() == null || !change.equals(previous)) {
+                    events.add(event);
+                }
+            }
+        }
+        return events;
+    }
+
+    private record Change(@Nullable Long transaction, String type, Map<String, String> ids) {}
 }

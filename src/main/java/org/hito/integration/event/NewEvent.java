@@ -3,6 +3,7 @@ package org.hito.integration.event;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -28,7 +29,15 @@ record NewEvent(
         Map<String, String> ids,
         String path) {
 
-    static NewEvent of(HistoryEntry entry, PublishedEvents declaration, String type) {
+    static List<NewEvent> all(HistoryEntry entry, List<PublishedEvents> declarations) {
+        return declarations.stream()
+                .flatMap(declaration -> declaration.sources().stream()
+                        .filter(source -> source.matches(entry))
+                        .map(source -> of(entry, declaration, source.type())))
+                .toList();
+    }
+
+    private static NewEvent of(HistoryEntry entry, PublishedEvents declaration, String type) {
         Map<String, @Nullable Object> data = Objects.requireNonNullElse(entry.data(), Map.of());
         Map<String, String> ids = new LinkedHashMap<>();
         for (String declared : declaration.ids()) {

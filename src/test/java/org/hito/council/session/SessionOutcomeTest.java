@@ -18,6 +18,7 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
+import org.hito.integration.event.EventFeed;
 import org.hito.platform.MovableClock;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
@@ -192,6 +193,21 @@ class SessionOutcomeTest {
         assertThat(scene.last(council).end().grounds())
                 .contains(String.valueOf(day.plusDays(7).getDayOfMonth()));
         assertThat(client.trailOf(council.body())).contains("council.session-moved");
+    }
+
+    @Test
+    void a_new_date_and_place_are_one_event_and_the_next_change_is_another(@Autowired EventFeed feed) {
+        Before council = scene.council(3);
+        UUID secretary = scene.secretary(council);
+        String session = client.convened(secretary, council.body());
+        long start = feed.head();
+
+        client.ok(secretary, post(session + "/move"), "{\"date\":\"2040-01-10\",\"place\":\"Sala 2\"}");
+        client.ok(secretary, post(session + "/move"), "{\"place\":\"Sala 3\"}");
+
+        assertThat(feed.after(start, 200))
+                .filteredOn(it -> it.type().equals("hito.session.moved"))
+                .hasSize(2);
     }
 
     private static String to(LocalDate day) {
