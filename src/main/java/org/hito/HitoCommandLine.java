@@ -59,7 +59,7 @@ public final class HitoCommandLine implements Callable<Integer> {
     /** Never returned to the system. */
     private static final int START_SERVER = -1;
 
-    private static final Set<String> OWN_OPTIONS = Set.of("help", "version", "replace");
+    private static final Set<String> OWN_OPTIONS = Set.of("help", "version", "replace", "live");
     private static final Set<String> SPRING_SWITCHES = Set.of("debug", "trace");
 
     private final PrintStream out;
@@ -71,6 +71,12 @@ public final class HitoCommandLine implements Callable<Integer> {
             scope = ScopeType.INHERIT,
             description = "With restore: move the existing embedded data aside.")
     private boolean replace;
+
+    @Option(
+            names = "--live",
+            scope = ScopeType.INHERIT,
+            description = "With restore: this is the live installation, so let it send mail, webhooks and checkpoints.")
+    private boolean live;
 
     private HitoCommandLine(PrintStream out, PrintStream err) {
         this.out = out;
@@ -164,8 +170,10 @@ public final class HitoCommandLine implements Callable<Integer> {
 
     @Command(name = "start", description = "Start the server. This is the default.")
     int start() {
-        if (replace) {
-            err.println("--replace belongs to a restore: java -jar hito.jar restore FILE --replace");
+        if (replace || live) {
+            err.printf(
+                    "%1$s belongs to a restore: java -jar hito.jar restore FILE %1$s%n",
+                    replace ? "--replace" : "--live");
             return USAGE;
         }
         return START_SERVER;
@@ -184,7 +192,15 @@ public final class HitoCommandLine implements Callable<Integer> {
 
     @Command(name = "restore", description = "Restore a backup and verify it. Stop the server first.")
     int restore(@Parameters(paramLabel = "FILE", description = "The backup, a zip file.") Path file) {
-        return report(BackupCommands.with(settings).restore(file, replace), RESTORED_WITH_PROBLEMS);
+        return report(BackupCommands.with(settings).restore(file, replace, live), RESTORED_WITH_PROBLEMS);
+    }
+
+    @Command(
+            name = "hold-messages",
+            description = "Keep a database that another tool restored from sending messages. Stop the server first.")
+    int holdMessages() {
+        out.println(BackupCommands.with(settings).holdMessages());
+        return OK;
     }
 
     @Command(name = "join", description = "Prepare the data folder of a second instance on the same database.")

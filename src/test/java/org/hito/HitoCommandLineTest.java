@@ -74,6 +74,7 @@ class HitoCommandLineTest {
                 "-Dserver.port=1, Unknown option",
                 "--server.port 8090, --name=value",
                 "--replace, belongs to a restore",
+                "--live, --live belongs to a restore",
                 "backup, FOLDER",
                 "check-models, FOLDER",
                 "restore a b, Unexpected argument: 'b'",

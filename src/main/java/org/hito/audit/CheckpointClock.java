@@ -25,6 +25,7 @@ class CheckpointClock implements SmartLifecycle {
     private final Trail trail;
     private final TransactionTemplate transaction;
     private final ApplicationEventPublisher events;
+    private final MessageHold hold;
     private volatile boolean running;
 
     CheckpointClock(
@@ -33,13 +34,14 @@ class CheckpointClock implements SmartLifecycle {
             RecordCheck records,
             Trail trail,
             TransactionTemplate transaction,
-            ApplicationEventPublisher events) {
+            ApplicationEventPublisher events, MessageHold hold) {
         this.events = events;
         this.checkpoints = checkpoints;
         this.verifier = verifier;
         this.records = records;
         this.trail = trail;
         this.transaction = transaction;
+        this.hold = hold;
     }
 
     /** Pages are served after it has begun, and no longer once it ends. */
@@ -75,7 +77,9 @@ class CheckpointClock implements SmartLifecycle {
     }
 
     private void send(Checkpoints.Checkpoint last) {
-        events.publishEvent(new CheckpointMade(last.number(), last.at(), last.hash(), checkpoints.files()));
+        if (!hold.isActive()) {
+            events.publishEvent(new CheckpointMade(last.number(), last.at(), last.hash(), checkpoints.files()));
+        }
     }
 
     /** A database or a place that does not answer keeps nobody from ending. */

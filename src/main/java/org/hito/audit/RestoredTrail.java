@@ -56,9 +56,10 @@ public final class RestoredTrail {
      * Writes the return into the trail, and signs it.
      *
      * @param checkpoint number of the last one in the backup
+     * @param live whether the restored copy may send messages at once
      * @return what the former checkpoints saw and the backup did not; null where there are none of this community
      */
-    public @Nullable Lost tell(Instant backup, long checkpoint, String person) {
+    public @Nullable Lost tell(Instant backup, long checkpoint, String person, boolean live) {
         Checkpoints checkpoints = goingOn();
         Lost lost = former == null ? null : lost(checkpoints(former).pins());
         TrailEntry entry = TrailEntry.of(
@@ -75,9 +76,18 @@ public final class RestoredTrail {
         TrailEntry told =
                 lost == null ? entry : entry.with("lostEntries", lost.entries()).with("lostStreams", lost.streams());
         Trail trail = OfflineTrail.open(data, jdbc, clock);
-        transaction.executeWithoutResult(status -> trail.record(told));
+        transaction.executeWithoutResult(status -> {
+            trail.record(told);
+            trail.record(MessageHold.entry(live, person));
+        });
         checkpoints.make();
         return lost;
+    }
+
+    /** Begins a {@link MessageHold} in a database that another tool has restored. */
+    public void holdMessages(String person) {
+        Trail trail = OfflineTrail.open(data, jdbc, clock);
+        transaction.executeWithoutResult(status -> trail.record(MessageHold.entry(false, person)));
     }
 
     private Checkpoints goingOn() {

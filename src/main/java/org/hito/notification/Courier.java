@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.hito.audit.MessageHold;
 import org.hito.identity.Addressee;
 import org.hito.notification.smtp.FailureReason;
 import org.hito.notification.smtp.FailureReason.Effect;
@@ -34,6 +35,7 @@ class Courier {
     private final Kinds kinds;
     private final Optional<MailDoor> door;
     private final Clock clock;
+    private final MessageHold hold;
     private volatile boolean serverAway;
 
     Courier(
@@ -42,17 +44,21 @@ class Courier {
             NoticeTable notices,
             Kinds kinds,
             ObjectProvider<MailDoor> door,
-            Clock clock) {
+            Clock clock, MessageHold hold) {
         this.mails = mails;
         this.readers = readers;
         this.notices = notices;
         this.kinds = kinds;
         this.door = Optional.ofNullable(door.getIfAvailable());
         this.clock = clock;
+        this.hold = hold;
     }
 
     /** Sends the mails that are due, until none is left or a failure shows that the others would fail too. */
     void all() {
+        if (hold.isActive()) {
+            return;
+        }
         door.ifPresent(open -> {
             boolean on = true;
             while (on) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.AuditStream;
+import org.hito.audit.MessageHold;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.command.CommandRoute;
@@ -52,6 +53,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
     private final Trail trail;
     private final TransactionTemplate transaction;
     private final Clock clock;
+    private final MessageHold hold;
 
     SendTestMail(
             ObjectProvider<MailDoor> door,
@@ -60,7 +62,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
             Phrases phrases,
             Trail trail,
             TransactionTemplate transaction,
-            Clock clock) {
+            Clock clock, MessageHold hold) {
         this.door = door.getIfAvailable();
         this.letters = letters;
         this.people = people;
@@ -68,6 +70,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
         this.trail = trail;
         this.transaction = transaction;
         this.clock = clock;
+        this.hold = hold;
     }
 
     /**
@@ -90,7 +93,7 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
 
     @Override
     public Permission permission(None none) {
-        return people.permission(Role.ADMINISTRATOR);
+        return people.permission(Role.ADMINISTRATOR).and(hold.permissionToSend());
     }
 
     @Override

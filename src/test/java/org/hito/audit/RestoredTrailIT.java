@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /** A backup that was made while people worked comes back with a trail that fits its checkpoints, and says that it came back. */
@@ -69,7 +70,8 @@ class RestoredTrailIT {
         RestoredTrail restored = new RestoredTrail(other, source, data);
 
         assertThat(restored.broken()).isEmpty();
-        RestoredTrail.Lost lost = restored.tell(contents.at(), contents.checkpoint(), "root");
+        RestoredTrail.Lost lost = restored.tell(contents.at(), contents.checkpoint(), "root", false);
+        assertThat(isHeld(empty)).isTrue();
         long back = new Continuity(new org.springframework.jdbc.core.JdbcTemplate(source), json())
                 .heads()
                 .get(stream.name())
@@ -114,8 +116,9 @@ class RestoredTrailIT {
             new LoadBackup(empty).from(backup);
             backup.unpackCheckpoints(other);
             new RestoredTrail(other, source(empty), data)
-                    .tell(backup.contents().at(), backup.contents().checkpoint(), "root");
+                    .tell(backup.contents().at(), backup.contents().checkpoint(), "root", true);
         }
+        assertThat(isHeld(empty)).as("restored with --live").isFalse();
         assertThat(OwnedTrail.copy(second, source(empty)).alarms())
                 .as("it saw what is lost")
                 .isNotEmpty();
@@ -127,6 +130,12 @@ class RestoredTrailIT {
 
     private static java.util.Optional<JoinedCopy.Joined> join(Path folder, OwnedDatabase database) {
         return new JoinedCopy(folder, source(database)).join("root");
+    }
+
+    private static boolean isHeld(OwnedDatabase database) {
+        MessageHold hold = new MessageHold(JdbcClient.create(source(database)), entry -> {});
+        hold.afterSingletonsInstantiated();
+        return hold.isActive();
     }
 
     private static DriverManagerDataSource source(OwnedDatabase database) {

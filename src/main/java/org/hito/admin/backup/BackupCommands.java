@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import java.nio.file.Path;
 import java.util.List;
 import org.hito.audit.JoinedCopy;
+import org.hito.audit.RestoredTrail;
 import org.hito.identity.AdministratorReset;
 import org.hito.platform.backup.BackupContents;
 import org.hito.platform.backup.BackupPlace;
@@ -61,9 +62,22 @@ public final class BackupCommands {
         return new CheckBackup(settings).of(file);
     }
 
-    /** @param replace whether existing embedded data may be moved aside */
-    public Outcome restore(Path file, boolean replace) {
-        return new RestoreBackup(settings, replace).from(file);
+    /**
+     * @param replace whether existing embedded data may be moved aside
+     * @param live whether the restored copy may send messages without an administrator's confirmation
+     */
+    public Outcome restore(Path file, boolean replace, boolean live) {
+        return new RestoreBackup(settings, replace, live).from(file);
+    }
+
+    /** For a database that another tool has restored or copied. */
+    public String holdMessages() {
+        try (DatabaseOfSettings database = DatabaseOfSettings.open(settings);
+                HikariDataSource source = RestoreBackup.source(database.owned())) {
+            new RestoredTrail(DatabaseOfSettings.data(settings), source, null)
+                    .holdMessages(System.getProperty("user.name", ""));
+            return RestoreBackup.HELD + " If Hito is running on this database, restart it.";
+        }
     }
 
     public String resetAdministrator(String username) {

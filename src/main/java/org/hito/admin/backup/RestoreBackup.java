@@ -20,12 +20,19 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /** Goes back to a backup: its rows and checkpoints take the place of what is there, and the trail says so from then on. */
 final class RestoreBackup {
 
+    static final String HELD = "This copy sends no mail, webhook or checkpoint copy until an administrator signs in"
+            + " and confirms that it is the live installation.";
+    private static final String LIVE =
+            "This is the live installation: once started, it sends mail, webhooks and checkpoint copies.";
+
     private final ConfigurableEnvironment settings;
     private final boolean replace;
+    private final boolean live;
 
-    RestoreBackup(ConfigurableEnvironment settings, boolean replace) {
+    RestoreBackup(ConfigurableEnvironment settings, boolean replace, boolean live) {
         this.settings = settings;
         this.replace = replace;
+        this.live = live;
     }
 
     /** Data with problems are restored too, because they may be all that is left. */
@@ -57,7 +64,7 @@ final class RestoreBackup {
             RestoredTrail trail = new RestoredTrail(folder, source, DatabaseOfSettings.data(settings));
             verification.auditLog(trail.broken());
             verification.records(source, folder, settings, difference -> false);
-            Lost lost = trail.tell(contents.at(), contents.checkpoint(), System.getProperty("user.name", ""));
+            Lost lost = trail.tell(contents.at(), contents.checkpoint(), System.getProperty("user.name", ""), live);
             return verification.passed()
                     ? new Outcome(
                             true,
@@ -70,7 +77,11 @@ final class RestoreBackup {
         }
     }
 
-    private static String describe(@Nullable Lost lost) {
+    private String describe(@Nullable Lost lost) {
+        return describeLoss(lost) + "\n" + (live ? LIVE : HELD);
+    }
+
+    private static String describeLoss(@Nullable Lost lost) {
         return lost == null
                 ? "Whether anything was done after the backup is not known here."
                 : "Done after the backup and lost: %d entries of %d histories."

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.hito.audit.MessageHold;
 import org.hito.audit.copy.CheckpointCopies;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -36,6 +37,7 @@ public class SetupWarnings implements AwaitedActs {
     private final Phrases phrases;
     private final MessageSource messages;
     private final RegionProblems models;
+    private final MessageHold hold;
 
     SetupWarnings(
             UnknownSettings unknown,
@@ -45,7 +47,7 @@ public class SetupWarnings implements AwaitedActs {
             People people,
             Phrases phrases,
             MessageSource messages,
-            RegionProblems models) {
+            RegionProblems models, MessageHold hold) {
         this.unknown = unknown;
         this.safety = safety;
         this.copies = copies;
@@ -54,6 +56,7 @@ public class SetupWarnings implements AwaitedActs {
         this.phrases = phrases;
         this.messages = messages;
         this.models = models;
+        this.hold = hold;
     }
 
     /**
@@ -98,6 +101,9 @@ public class SetupWarnings implements AwaitedActs {
 
     private List<Warning> current() {
         List<Warning> all = new ArrayList<>();
+        if (hold.isActive()) {
+            all.add(new Warning("messages-held"));
+        }
         unknown.all()
                 .forEach(it ->
                         all.add(new Warning("unknown-setting", Map.of("setting", it.name(), "nearest", it.nearest()))));

@@ -45,11 +45,13 @@ public class TrailSearch {
             "audit.copy-joined",
             "audit.earlier-facts-told",
             "audit.earlier-steps-recorded",
+            "audit.messages-held",
             "audit.restored",
             "audit.restored-elsewhere",
             "audit.search-mended",
             "audit.steps-recorded",
-            "audit.stopped-suddenly");
+            "audit.stopped-suddenly",
+            "audit.went-live");
 
     /** Who was given or lost a part in the community, a body or an initiative: told in the histories of all three. */
     private static final Set<String> ROLES = Set.of(

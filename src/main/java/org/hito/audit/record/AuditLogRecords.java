@@ -3,6 +3,7 @@ package org.hito.audit.record;
 import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
+import org.hito.audit.MessageHold;
 import org.springframework.stereotype.Component;
 
 /** Declares the events that the audit log writes about itself. */
@@ -16,6 +17,8 @@ class AuditLogRecords implements RecordDeclaration {
                         "access.refused",
                         "audit.copy-joined",
                         "audit.exported",
+                        MessageHold.HELD,
+                        MessageHold.WENT_LIVE,
                         "audit.read",
                         "audit.restored-elsewhere",
                         "audit.restored",

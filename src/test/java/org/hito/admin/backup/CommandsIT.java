@@ -41,7 +41,7 @@ class CommandsIT {
 
         assertThat(typed("backup", "backups")).contains("There are no data in");
         assertThat(status).isOne();
-        assertThat(typed("restore", "moved.zip")).contains("are verified", "is not known here");
+        assertThat(typed("restore", "moved.zip")).contains("are verified", "is not known here", "sends no mail");
         assertThat(status).isZero();
         assertThat(typed("restore", "moved.zip")).contains("is not empty", "--replace");
         assertThat(status).isOne();
@@ -56,8 +56,10 @@ class CommandsIT {
         }
         String file = "while-running/" + only(folder.resolve("while-running"));
         assertThat(typed("check", file)).contains("can be restored", "matches its checkpoints");
-        assertThat(typed("restore", file, "--replace"))
-                .contains("lost: 0 entries of 0 histories", "The previous data are in");
+        assertThat(typed("restore", file, "--replace", "--live"))
+                .contains("lost: 0 entries of 0 histories", "The previous data are in", "is the live installation:");
+        assertThat(status).isZero();
+        assertThat(typed("hold-messages")).contains("sends no mail");
         assertThat(status).isZero();
         assertThat(typed("check", "data/hito.lock")).contains("is no backup of Hito");
     }

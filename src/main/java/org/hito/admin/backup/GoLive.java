@@ -1,0 +1,44 @@
+package org.hito.admin.backup;
+
+import org.hito.audit.MessageHold;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
+import org.hito.command.None;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.springframework.http.HttpStatus;
+
+/** Confirms that a restored copy is now the live installation, which lets it send its waiting and future messages. */
+@CommandRoute(
+        name = "go-live",
+        summary = "Confirm that a restored copy is the live installation, so that it sends messages",
+        page = "/backups/go-live",
+        status = HttpStatus.NO_CONTENT,
+        notice = "upkeep.hold.released",
+        back = "/")
+@Irreversible("confirm.go-live")
+public class GoLive implements ButtonCommand<None, None> {
+
+    private final MessageHold hold;
+    private final People people;
+
+    GoLive(MessageHold hold, People people) {
+        this.hold = hold;
+        this.people = people;
+    }
+
+    @Override
+    public Permission permission(None none) {
+        return people.permission(Role.ADMINISTRATOR)
+                .unless(!hold.isActive(), () -> StateMoved.slip("problem.already-live"));
+    }
+
+    @Override
+    public None execute(None none) {
+        hold.release();
+        return None.NONE;
+    }
+}
