@@ -4,11 +4,12 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.audit.Trail;
 import org.hito.integration.event.Event;
 import org.hito.integration.event.EventFeed;
 import org.hito.integration.event.EventTypes;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Component;
@@ -27,6 +28,7 @@ class DeliveryQueue {
     private final WebhookDeliveryTable deliveries;
     private final TransactionTemplate transaction;
     private final Clock clock;
+    private final Trail trail;
 
     DeliveryQueue(
             EventFeed feed,
@@ -34,13 +36,14 @@ class DeliveryQueue {
             WebhookTable webhooks,
             WebhookDeliveryTable deliveries,
             TransactionTemplate transaction,
-            Clock clock) {
+            Clock clock, Trail trail) {
         this.feed = feed;
         this.messages = messages;
         this.webhooks = webhooks;
         this.deliveries = deliveries;
         this.transaction = transaction;
         this.clock = clock;
+        this.trail = trail;
     }
 
     /** Queues the next events of the feed. Webhooks at the same position share one read. */
@@ -65,27 +68,48 @@ class DeliveryQueue {
         }
     }
 
-    /** Does nothing if the webhook was deleted during the attempt. */
-    void record(UUID webhookId, WebhookDelivery delivery, Attempt attempt) {
-        transaction.executeWithoutResult(status -> webhooks.lock(webhookId).ifPresent(webhook -> {
-            Instant now = clock.instant();
-            Instant retryAt = RetrySchedule.nextAttempt(Objects.requireNonNullElse(delivery.failingSince(), now), now);
-            deliveries.recordAttempt(delivery.id(), attempt, now, retryAt);
-            if (attempt.succeeded()) {
-                endOutage(webhook);
-            } else {
-                continueOutage(webhook, attempt, now);
-            }
-        }));
+    /**
+     * Does nothing if the webhook was deleted during the attempt. If it got another URL, a failure is dropped, so that the new
+     * receiver gets the delivery at once.
+     */
+    void record(Webhook sentTo, WebhookDelivery delivery, Attempt attempt) {
+        transaction.executeWithoutResult(status -> webhooks.lock(sentTo.id())
+                .filter(webhook -> attempt.succeeded() || webhook.url().equals(sentTo.url()))
+                .ifPresent(webhook -> {
+                    Instant now = clock.instant();
+                    deliveries.recordAttempt(delivery.id(), attempt, now, retryAt(delivery, attempt, now));
+                    if (!attempt.succeeded()) {
+                        continueOutage(webhook, attempt, now);
+                    }
+                    follow(webhook, attempt);
+                }));
     }
 
     /** Logs a test message, which is not retried. The caller has locked the webhook. */
     WebhookDelivery recordTest(Webhook webhook, WebhookMessages.Message message, Attempt attempt) {
-        if (attempt.succeeded()) {
-            endOutage(webhook);
-        }
+        follow(webhook, attempt);
         Instant now = clock.instant();
         return deliveries.recordAttempt(deliveries.add(webhook.id(), message, now), attempt, now, null);
+    }
+
+    private static @Nullable Instant retryAt(WebhookDelivery delivery, Attempt attempt, Instant now) {
+        Instant planned = RetrySchedule.nextAttempt(Objects.requireNonNullElse(delivery.failingSince(), now), now);
+        Instant asked = attempt.retryAfter();
+        return planned != null && asked != null && asked.isAfter(planned) ? asked : planned;
+    }
+
+    /** Applies what an answer means for all deliveries of the webhook. */
+    private void follow(Webhook webhook, Attempt attempt) {
+        Instant retryAfter = attempt.retryAfter();
+        if (attempt.succeeded()) {
+            endOutage(webhook);
+        } else if (attempt.gone() && !webhook.paused()) {
+            LOG.warn("{} is paused, because its receiver answered 410 Gone", webhook);
+            webhooks.pauseAsGone(webhook.id());
+            trail.record(webhook.auditEntry(WebhookRecords.GONE));
+        } else if (retryAfter != null) {
+            webhooks.setRetryAfter(webhook.id(), retryAfter);
+        }
     }
 
     private void continueOutage(Webhook webhook, Attempt attempt, Instant now) {
@@ -99,8 +123,10 @@ class DeliveryQueue {
 
     private void endOutage(Webhook webhook) {
         Instant since = webhook.failingSince();
-        if (since != null) {
+        if (since != null || webhook.retryAfter() != null) {
             webhooks.markRecovered(webhook.id());
+        }
+        if (since != null) {
             deliveries.releaseBacklog(webhook.id(), since);
         }
     }

@@ -19,11 +19,13 @@ public class ReplaceWebhookSecret implements ButtonCommand<Webhook, WebhookSecre
     private final Webhooks webhooks;
     private final WebhookTable table;
     private final Trail trail;
+    private final WebhookCipher cipher;
 
-    ReplaceWebhookSecret(Webhooks webhooks, WebhookTable table, Trail trail) {
+    ReplaceWebhookSecret(Webhooks webhooks, WebhookTable table, Trail trail, WebhookCipher cipher) {
         this.webhooks = webhooks;
         this.table = table;
         this.trail = trail;
+        this.cipher = cipher;
     }
 
     @Override
@@ -34,7 +36,7 @@ public class ReplaceWebhookSecret implements ButtonCommand<Webhook, WebhookSecre
     @Override
     public WebhookSecret execute(Webhook webhook) {
         WebhookSecret secret = WebhookSecret.generate(webhook.id());
-        table.setSecret(secret);
+        table.setSecret(webhook.id(), cipher.encrypt(webhook.id(), secret.secret()));
         trail.record(webhook.auditEntry(WebhookRecords.SECRET_REPLACED));
         return secret;
     }

@@ -1,7 +1,10 @@
 package org.hito.integration.webhook;
 
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import org.jspecify.annotations.Nullable;
 
 /** Decides when to try again. The pause grows with the time since the first failure, so a short outage causes a short delay. */
@@ -9,11 +12,35 @@ final class RetrySchedule {
 
     private static final Duration SHORTEST_PAUSE = Duration.ofSeconds(2);
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+    private static final Duration LONGEST_REQUESTED_PAUSE = Duration.ofDays(1);
     private static final Duration RETRY_FOR = Duration.ofDays(7);
     private static final Duration LONG_OUTAGE = Duration.ofMinutes(2);
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(30);
 
     private RetrySchedule() {}
+
+    /**
+     * The time that a {@code Retry-After} header names, in seconds or as a date. Null if it is malformed or has passed. The limit keeps a
+     * mistaken value from stopping the webhook for good.
+     */
+    static @Nullable Instant retryAfter(String header, Instant now) {
+        String value = header.strip();
+        Instant latest = now.plus(LONGEST_REQUESTED_PAUSE);
+        Instant asked;
+        try {
+            asked = value.matches("\\d+")
+                    ? now.plusSeconds(new BigInteger(value)
+                            .min(BigInteger.valueOf(LONGEST_REQUESTED_PAUSE.toSeconds()))
+                            .longValue())
+                    : DateTimeFormatter.RFC_1123_DATE_TIME.parse(value, Instant::from);
+        } catch (DateTimeParseException malformed) {
+            return null;
+        }
+        if (!asked.isAfter(now)) {
+            return null;
+        }
+        return asked.isBefore(latest) ? asked : latest;
+    }
 
     /** The next attempt of a delivery that has just failed, or null if its retries have ended. */
     static @Nullable Instant nextAttempt(Instant deliveryFailingSince, Instant now) {

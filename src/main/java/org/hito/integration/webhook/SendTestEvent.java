@@ -1,11 +1,13 @@
 package org.hito.integration.webhook;
 
+import org.hito.audit.MessageHold;
 import org.hito.audit.Trail;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Redirect;
 import org.hito.command.Target;
 import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Sends a test message at once, even to a paused webhook, and waits for the result. */
@@ -24,6 +26,8 @@ public class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
     private final DeliveryQueue queue;
     private final Trail trail;
     private final TransactionTemplate transaction;
+    private final MessageHold hold;
+    private final WebhookCipher cipher;
 
     SendTestEvent(
             Webhooks webhooks,
@@ -31,18 +35,22 @@ public class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
             WebhookClient client,
             DeliveryQueue queue,
             Trail trail,
-            TransactionTemplate transaction) {
+            TransactionTemplate transaction, MessageHold hold, WebhookCipher cipher) {
         this.webhooks = webhooks;
         this.messages = messages;
         this.client = client;
         this.queue = queue;
         this.trail = trail;
         this.transaction = transaction;
+        this.hold = hold;
+        this.cipher = cipher;
     }
 
     @Override
     public Permission permission(Webhook webhook) {
-        return webhooks.permission();
+        return webhooks.permission()
+                .and(hold.permissionToSend())
+                .unless(!cipher.canRead(webhook), () -> StateMoved.slip("problem.webhook-key"));
     }
 
     @Override

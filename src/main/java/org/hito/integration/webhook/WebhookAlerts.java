@@ -11,11 +11,12 @@ import java.util.Map;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.integration.webhook.WebhookDeliveryTable.Backlog;
+import org.hito.integration.webhook.WebhookView.PauseReason;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
-/** Reports failing webhooks on the administrators' start page, on the incidents page and as metrics. */
+/** Reports webhooks that fail, or that Hito has paused, on the administrators' start page, on the incidents page and as metrics. */
 @Component
 public class WebhookAlerts implements AwaitedActs, MeterBinder {
 
@@ -25,11 +26,13 @@ public class WebhookAlerts implements AwaitedActs, MeterBinder {
     private final WebhookDeliveryTable deliveries;
     private final People people;
     private final Clock clock;
+    private final WebhookCipher cipher;
 
-    WebhookAlerts(WebhookDeliveryTable deliveries, People people, Clock clock) {
+    WebhookAlerts(WebhookDeliveryTable deliveries, People people, Clock clock, WebhookCipher cipher) {
         this.deliveries = deliveries;
         this.people = people;
         this.clock = clock;
+        this.cipher = cipher;
     }
 
     @Override
@@ -40,7 +43,7 @@ public class WebhookAlerts implements AwaitedActs, MeterBinder {
         return deliveries.backlogs(null).stream()
                 .filter(this::isFailing)
                 .map(it -> new AwaitedAct(
-                        "webhooks.alert",
+                        alertKey(it.webhook()),
                         Map.of("name", it.webhook().name(), "count", String.valueOf(it.pending() + it.failed())),
                         it.webhook().page()))
                 .toList();
@@ -52,7 +55,7 @@ public class WebhookAlerts implements AwaitedActs, MeterBinder {
         Gauge.builder(
                         "hito.webhooks.failing",
                         () -> all.stream().filter(this::isFailing).count())
-                .description("Webhooks with a delivery that has been failing for a minute or more.")
+                .description("Webhooks with a delivery that has been failing for a minute or more, or that Hito has paused.")
                 .register(registry);
         Gauge.builder("hito.webhooks.undelivered", () -> all.stream()
                         .mapToInt(it -> it.pending() + it.failed())
@@ -63,6 +66,14 @@ public class WebhookAlerts implements AwaitedActs, MeterBinder {
 
     private boolean isFailing(Backlog backlog) {
         Instant since = backlog.failingSince();
-        return !backlog.webhook().paused() && since != null && !clock.instant().isBefore(since.plus(REPORTED_AFTER));
+        PauseReason pause = PauseReason.of(backlog.webhook(), cipher);
+        if (pause != null) {
+            return pause != PauseReason.ADMINISTRATOR;
+        }
+        return since != null && !clock.instant().isBefore(since.plus(REPORTED_AFTER));
+    }
+
+    private String alertKey(Webhook webhook) {
+        return PauseReason.of(webhook, cipher) == null ? "webhooks.alert" : "webhooks.alert.paused";
     }
 }

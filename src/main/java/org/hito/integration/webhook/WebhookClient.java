@@ -10,6 +10,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import javax.net.ssl.SSLException;
 import org.hito.platform.network.GuardedHttp;
 import org.hito.platform.network.PrivateAddressException;
@@ -19,17 +21,24 @@ import org.springframework.stereotype.Component;
 @Component
 class WebhookClient {
 
+    /** Standard Webhooks recommends 15 to 30 seconds. */
+    static final Duration TIMEOUT = Duration.ofSeconds(15);
+
     private final GuardedHttp http;
     private final Clock clock;
+    private final WebhookCipher cipher;
 
-    WebhookClient(GuardedHttp http, Clock clock) {
+    WebhookClient(GuardedHttp http, Clock clock, WebhookCipher cipher) {
         this.http = http;
         this.clock = clock;
+        this.cipher = cipher;
     }
 
+    /** The caller has checked that {@link WebhookCipher#canRead} the webhook. */
     Attempt post(Webhook webhook, String messageId, String body) {
         long timestamp = clock.instant().getEpochSecond();
-        HttpRequest request = HttpRequest.newBuilder(URI.create(webhook.url()))
+        HttpRequest request = HttpRequest.newBuilder(URI.create(decrypt(webhook, webhook.url())))
+                .timeout(TIMEOUT)
                 .header("Content-Type", webhook.format().contentType())
                 .header("User-Agent", "Hito")
                 .header("webhook-id", messageId)
@@ -39,9 +48,13 @@ class WebhookClient {
                 .build();
         try {
             HttpResponse<InputStream> response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
-            // Only the status counts, and the body may never end.
+            // Only the status and the headers count, and the body may never end.
             response.body().close();
-            return Attempt.answered(response.statusCode());
+            Instant retryAfter = response.headers()
+                    .firstValue("Retry-After")
+                    .map(it -> RetrySchedule.retryAfter(it, clock.instant()))
+                    .orElse(null);
+            return Attempt.answered(response.statusCode(), retryAfter);
         } catch (PrivateAddressException e) {
             return Attempt.unanswered(DeliveryFailure.PRIVATE_ADDRESS);
         } catch (UnknownHostException e) {
@@ -55,9 +68,14 @@ class WebhookClient {
         }
     }
 
-    private static String sign(Webhook webhook, String messageId, long timestamp, String body) {
+    private String decrypt(Webhook webhook, String stored) {
+        return cipher.decrypt(webhook.id(), stored)
+                .orElseThrow(() -> new IllegalStateException(webhook + " cannot be decrypted"));
+    }
+
+    private String sign(Webhook webhook, String messageId, long timestamp, String body) {
         try {
-            return new com.standardwebhooks.Webhook(webhook.secret()).sign(messageId, timestamp, body);
+            return new com.standardwebhooks.Webhook(decrypt(webhook, webhook.secret())).sign(messageId, timestamp, body);
         } catch (EmptyWebhookSecretException | WebhookSigningException e) {
             throw new IllegalStateException(webhook + " has no usable secret", e);
         }

@@ -16,10 +16,10 @@ import org.springframework.stereotype.Component;
 @Component
 class WebhookDeliveryTable {
 
-    /** Whether delivery {@code d} of webhook {@code w} is due. A first attempt never waits for the next probe. */
+    /** Whether delivery {@code d} of webhook {@code w} is due. A first attempt observes Retry-After, but does not wait for the next probe. */
     static final String DUE =
             """
-            d.state = 'PENDING' AND d.next_attempt_at <= :now
+            d.state = 'PENDING' AND d.next_attempt_at <= :now AND (w.retry_after IS NULL OR w.retry_after <= :now)
             AND (d.failing_since IS NULL OR w.next_probe_at IS NULL OR w.next_probe_at <= :now)
             """;
 

@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.hito.audit.MessageHold;
 import org.hito.platform.scheduling.Scheduling;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +28,9 @@ class WebhookDispatcher {
 
     private static final Logger LOG = LoggerFactory.getLogger(WebhookDispatcher.class);
 
+    /** Without any webhook, only every 30th round looks for one that another instance has created. */
+    private static final int IDLE_ROUNDS = 29;
+
     private final ExecutorService senders = Executors.newCachedThreadPool(new CustomizableThreadFactory("webhook-"));
     private final WebhookTable webhooks;
     private final WebhookDeliveryTable deliveries;
@@ -33,6 +38,10 @@ class WebhookDispatcher {
     private final WebhookClient client;
     private final WebhookSettings settings;
     private final Clock clock;
+    private final WebhookCipher cipher;
+    private final MessageHold hold;
+    private final AtomicBoolean woken = new AtomicBoolean();
+    private int roundsToSkip;
     private boolean failureLogged;
 
     WebhookDispatcher(
@@ -41,18 +50,20 @@ class WebhookDispatcher {
             DeliveryQueue queue,
             WebhookClient client,
             WebhookSettings settings,
-            Clock clock) {
+            Clock clock, WebhookCipher cipher, MessageHold hold) {
         this.webhooks = webhooks;
         this.deliveries = deliveries;
         this.queue = queue;
         this.client = client;
         this.settings = settings;
         this.clock = clock;
+        this.cipher = cipher;
+        this.hold = hold;
     }
 
     @Scheduled(initialDelayString = "1s", fixedDelayString = "1s", scheduler = Scheduling.FREQUENT)
     void dispatchIfEnabled() {
-        if (!settings.scheduled()) {
+        if (!settings.scheduled() || skipsRound()) {
             return;
         }
         try {
@@ -67,6 +78,19 @@ class WebhookDispatcher {
         }
     }
 
+    boolean skipsRound() {
+        if (woken.getAndSet(false) || roundsToSkip == 0) {
+            return false;
+        }
+        roundsToSkip--;
+        return true;
+    }
+
+    /** Makes the next round run. Call it after a new webhook was committed. */
+    void wake() {
+        woken.set(true);
+    }
+
     @Scheduled(initialDelayString = "20m", fixedDelayString = "1h")
     void deleteOldDeliveries() {
         deliveries.deleteFinished(clock.instant().minus(settings.keep()));
@@ -75,12 +99,14 @@ class WebhookDispatcher {
     /** Queues new events and starts the senders. Returns without waiting for them. */
     List<CompletableFuture<Void>> dispatch() {
         List<Webhook> all = webhooks.all();
-        if (all.isEmpty()) {
+        roundsToSkip = all.isEmpty() ? IDLE_ROUNDS : 0;
+        queue.fill(all);
+        List<UUID> readable = all.stream().filter(cipher::canRead).map(Webhook::id).toList();
+        if (readable.isEmpty() || hold.isActive()) {
             return List.of();
         }
-        queue.fill(all);
         UUID claim = UUID.randomUUID();
-        return webhooks.claimDue(claim, clock.instant()).stream()
+        return webhooks.claimDue(readable, claim, clock.instant()).stream()
                 .map(id -> CompletableFuture.runAsync(() -> sendDue(id, claim), senders))
                 .toList();
     }
@@ -95,14 +121,14 @@ class WebhookDispatcher {
                 }
                 Webhook webhook =
                         webhooks.renewClaim(id, claim, clock.instant()).orElse(null);
-                if (webhook == null) {
+                if (webhook == null || !cipher.canRead(webhook)) {
                     break;
                 }
                 Attempt attempt = client.post(webhook, delivery.eventId(), delivery.body());
                 if (Thread.currentThread().isInterrupted()) {
                     return;
                 }
-                queue.record(id, delivery, attempt);
+                queue.record(webhook, delivery, attempt);
             }
             webhooks.releaseClaim(id, claim);
         } catch (RuntimeException e) {

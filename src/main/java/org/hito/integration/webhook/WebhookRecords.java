@@ -10,6 +10,8 @@ import org.springframework.stereotype.Component;
 class WebhookRecords implements RecordDeclaration {
 
     static final String CREATED = "webhook.created";
+    static final String CHANGED = "webhook.changed";
+    static final String GONE = "webhook.gone";
     static final String DELETED = "webhook.deleted";
     static final String PAUSED = "webhook.paused";
     static final String RESUMED = "webhook.resumed";
@@ -20,7 +22,7 @@ class WebhookRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("webhook", "integration_webhook")
-                .events(CREATED, DELETED, PAUSED, RESUMED, SECRET_REPLACED, TESTED, REDELIVERED)
+                .events(CREATED, CHANGED, GONE, DELETED, PAUSED, RESUMED, SECRET_REPLACED, TESTED, REDELIVERED)
                 .address("/webhooks/{id}")
                 .titledBy("name"));
     }

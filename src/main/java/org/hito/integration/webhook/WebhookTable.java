@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.Rows;
-import org.hito.platform.network.GuardedHttp;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -18,7 +17,7 @@ class WebhookTable {
     private static final Rows<Webhook> ROW = Rows.of(Webhook.class);
 
     /** Renewed before each request. It outlasts that request, and lapses soon if the instance is killed. */
-    private static final Duration CLAIM = GuardedHttp.DEADLINE.multipliedBy(2);
+    private static final Duration CLAIM = WebhookClient.TIMEOUT.multipliedBy(2);
 
     private final JdbcClient jdbc;
 
@@ -50,10 +49,10 @@ class WebhookTable {
     void add(Webhook it) {
         jdbc.sql(
                         """
-                        INSERT INTO integration_webhook (id, name, url, secret, types, format, created_at, feed_position)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+                        INSERT INTO integration_webhook (id, name, url, secret, origin, types, format, created_at, feed_position)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
-                .params(it.id(), it.name(), it.url(), it.secret())
+                .params(it.id(), it.name(), it.url(), it.secret(), it.origin())
                 .param(it.types().toArray(String[]::new))
                 .params(it.format().name(), Timestamp.from(it.createdAt()), it.feedPosition())
                 .update();
@@ -64,14 +63,40 @@ class WebhookTable {
     }
 
     void setPaused(UUID id, boolean paused) {
-        jdbc.sql("UPDATE integration_webhook SET paused = ? WHERE id = ?")
+        jdbc.sql("UPDATE integration_webhook SET paused = ?, gone = false WHERE id = ?")
                 .params(paused, id)
                 .update();
     }
 
-    void setSecret(WebhookSecret it) {
+    void pauseAsGone(UUID id) {
+        jdbc.sql("UPDATE integration_webhook SET paused = true, gone = true WHERE id = ?")
+                .param(id)
+                .update();
+    }
+
+    void setSecret(UUID id, String stored) {
         jdbc.sql("UPDATE integration_webhook SET secret = ? WHERE id = ?")
-                .params(it.secret(), it.id())
+                .params(stored, id)
+                .update();
+    }
+
+    void setUrl(UUID id, String stored, String origin) {
+        jdbc.sql("UPDATE integration_webhook SET url = ?, origin = ? WHERE id = ?")
+                .params(stored, origin, id)
+                .update();
+    }
+
+    void setNameAndTypes(UUID id, String name, List<String> types) {
+        jdbc.sql("UPDATE integration_webhook SET name = ?, types = ? WHERE id = ?")
+                .param(name)
+                .param(types.toArray(String[]::new))
+                .param(id)
+                .update();
+    }
+
+    void setRetryAfter(UUID id, Instant time) {
+        jdbc.sql("UPDATE integration_webhook SET retry_after = ? WHERE id = ?")
+                .params(Timestamp.from(time), id)
                 .update();
     }
 
@@ -82,7 +107,7 @@ class WebhookTable {
     }
 
     void markRecovered(UUID id) {
-        jdbc.sql("UPDATE integration_webhook SET failing_since = NULL, next_probe_at = NULL WHERE id = ?")
+        jdbc.sql("UPDATE integration_webhook SET failing_since = NULL, next_probe_at = NULL, retry_after = NULL WHERE id = ?")
                 .param(id)
                 .update();
     }
@@ -95,18 +120,19 @@ class WebhookTable {
                 == 1;
     }
 
-    /** Claims the webhooks that have due deliveries and no sender. */
-    List<UUID> claimDue(UUID claim, Instant now) {
+    /** Claims those of the webhooks that have due deliveries and no sender. */
+    List<UUID> claimDue(List<UUID> ids, UUID claim, Instant now) {
         return jdbc.sql(
                         """
                         UPDATE integration_webhook SET claim = :claim, claimed_until = :until WHERE id IN (
                           SELECT id FROM integration_webhook w
-                          WHERE NOT paused AND (claimed_until IS NULL OR claimed_until <= :now)
+                          WHERE id = ANY (:ids) AND NOT paused AND (claimed_until IS NULL OR claimed_until <= :now)
                             AND EXISTS (SELECT 1 FROM integration_delivery d WHERE d.webhook = w.id AND %s)
                           FOR UPDATE SKIP LOCKED)
                         RETURNING id
                         """
                                 .formatted(WebhookDeliveryTable.DUE))
+                .param("ids", ids.toArray(UUID[]::new))
                 .param("claim", claim)
                 .param("now", Timestamp.from(now))
                 .param("until", Timestamp.from(now.plus(CLAIM)))

@@ -1,5 +1,7 @@
 package org.hito.integration.webhook;
 
+import java.time.Clock;
+import java.time.Instant;
 import java.util.List;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
@@ -9,6 +11,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.integration.webhook.WebhookDelivery.DeliveryState;
 import org.hito.integration.webhook.WebhookDeliveryTable.Backlog;
+import org.hito.integration.webhook.WebhookView.PauseReason;
 import org.hito.integration.webhook.WebhookView.WebhookStatus;
 import org.hito.platform.Cursor;
 import org.hito.platform.Ids;
@@ -28,12 +31,16 @@ public class Webhooks implements SubjectLoader<Webhook>, ApiView<Webhook, Webhoo
     private final WebhookDeliveryTable deliveries;
     private final People people;
     private final Commands commands;
+    private final WebhookCipher cipher;
+    private final Clock clock;
 
-    Webhooks(WebhookTable table, WebhookDeliveryTable deliveries, People people, Commands commands) {
+    Webhooks(WebhookTable table, WebhookDeliveryTable deliveries, People people, Commands commands, WebhookCipher cipher, Clock clock) {
         this.table = table;
         this.deliveries = deliveries;
         this.people = people;
         this.commands = commands;
+        this.cipher = cipher;
+        this.clock = clock;
     }
 
     public Permission permission() {
@@ -88,15 +95,19 @@ public class Webhooks implements SubjectLoader<Webhook>, ApiView<Webhook, Webhoo
     private WebhookView toView(Backlog backlog) {
         Webhook it = backlog.webhook();
         WebhookStatus running = backlog.failingSince() == null ? WebhookStatus.ENABLED : WebhookStatus.FAILING;
+        PauseReason pause = PauseReason.of(it, cipher);
+        Instant retryAfter = it.retryAfter();
         return new WebhookView(
                 it.id(),
                 it.name(),
                 it.origin(),
                 it.types(),
                 it.format(),
-                it.paused() ? WebhookStatus.PAUSED : running,
+                pause == null ? running : WebhookStatus.PAUSED,
+                pause,
                 it.createdAt(),
                 backlog.failingSince(),
+                retryAfter != null && retryAfter.isAfter(clock.instant()) ? retryAfter : null,
                 backlog.pending(),
                 backlog.failed(),
                 commands.may(it));

@@ -17,8 +17,8 @@ import org.springframework.stereotype.Component;
 @Component
 public class GuardedHttp {
 
-    /** Covers the whole exchange, so a server cannot extend it by answering slowly. */
-    public static final Duration DEADLINE = Duration.ofSeconds(10);
+    /** For a request without a timeout. Either covers the whole exchange, so answering slowly cannot extend it. */
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
 
     /** Java 17 reuses idle connections for 20 minutes, long after firewalls have dropped them. A new client has none. */
     private static final Duration CLIENT_LIFETIME = Duration.ofMinutes(2);
@@ -39,14 +39,15 @@ public class GuardedHttp {
     public <T> HttpResponse<T> send(HttpRequest request, HttpResponse.BodyHandler<T> body) throws IOException {
         // The client then gets the checked addresses from the JVM's DNS cache.
         guard.check(request.uri().getHost());
+        Duration deadline = request.timeout().orElse(DEADLINE);
         CompletableFuture<HttpResponse<T>> response = client().sendAsync(request, body);
         try {
-            return response.get(DEADLINE.toSeconds(), TimeUnit.SECONDS);
+            return response.get(deadline.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException failed) {
             throw failed.getCause() instanceof IOException cause ? cause : new IOException(failed.getCause());
         } catch (TimeoutException late) {
             response.cancel(true);
-            throw new HttpTimeoutException("No response within " + DEADLINE);
+            throw new HttpTimeoutException("No response within " + deadline);
         } catch (InterruptedException stopped) {
             response.cancel(true);
             Thread.currentThread().interrupt();

@@ -18,12 +18,15 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.hito.creation.phase.CreationScene;
+import org.hito.initiative.Initiatives;
 import org.hito.platform.MovableClock;
 import org.hito.platform.network.AddressGuard;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.hito.testing.PrivateAddresses;
+import org.hito.testing.RestoredCopy;
 import org.hito.testing.WebhookReceiver;
 import org.hito.testing.WebhookReceiver.Request;
 import org.junit.jupiter.api.AfterEach;
@@ -32,8 +35,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import org.springframework.http.MediaType;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.test.web.servlet.request.RequestPostProcessor;
@@ -44,6 +49,7 @@ import tools.jackson.databind.json.JsonMapper;
 @HitoTest
 class WebhooksTest {
 
+    private static final String KEY = "a key for tests that is long enough";
     private static final String REGISTERED = "hito.initiative.registered";
 
     @Autowired
@@ -67,6 +73,12 @@ class WebhooksTest {
     @Autowired
     WebhookTable table;
 
+    @Autowired
+    WebhookCipher cipher;
+
+    @Autowired
+    CredentialConversion conversion;
+
     private WebhookReceiver receiver;
     private UUID admin;
     private String path;
@@ -87,6 +99,7 @@ class WebhooksTest {
     void cleanUp() {
         PrivateAddresses.allow(guard, false);
         table.all().forEach(it -> table.delete(it.id()));
+        restartWithKeys("", "");
         receiver.close();
     }
 
@@ -202,9 +215,9 @@ class WebhooksTest {
         List<Webhook> readByBoth = table.all();
         queue.fill(readByBoth);
         queue.fill(readByBoth);
-        assertThat(table.claimDue(UUID.randomUUID(), clock.instant())).hasSize(1);
+        assertThat(table.claimDue(List.of(readByBoth.get(0).id()), UUID.randomUUID(), clock.instant())).hasSize(1);
 
-        dispatchAfter(Duration.ofSeconds(19));
+        dispatchAfter(Duration.ofSeconds(29));
         assertThat(receiver.requests()).isEmpty();
         dispatchAfter(Duration.ofSeconds(1));
         assertThat(receivedInitiatives()).containsExactly(initiative);
@@ -287,7 +300,7 @@ class WebhooksTest {
     }
 
     @Test
-    void thePageCreatesATeamsWebhookThatPostsALabelAndALink() throws Exception {
+    void thePageCreatesATeamsWebhookThatPostsALabelTheInitiativeAndALink(@Autowired Initiatives initiatives) throws Exception {
         api(delete(path), 204);
         api(get(path), 404);
         assertThat(page(post("/webhooks/new").param("url", "teams").param("name", "Canal"), 422))
@@ -305,10 +318,164 @@ class WebhooksTest {
         assertThat(receiver.requests()).hasSize(1);
         JsonNode attachment = receiver.requests().get(0).json().at("/attachments/0");
         assertThat(attachment.path("contentType").asString()).isEqualTo("application/vnd.microsoft.card.adaptive");
-        assertThat(attachment.at("/content/body"))
-                .extracting(it -> it.path("text").asString())
-                .containsExactly("Iniciativa registrada");
+        assertThat(attachment.at("/content/body").findValuesAsString("text"))
+                .containsExactly(
+                        "Iniciativa registrada",
+                        initiatives.get(UUID.fromString(initiative)).name());
         assertThat(attachment.at("/content/actions/0/url").asString()).endsWith("/initiatives/" + initiative);
+    }
+
+    @Test
+    void retryAfterDelaysEveryDeliveryOfTheWebhook() throws Exception {
+        receiver.answer(exchange -> {
+            exchange.getResponseHeaders().set("Retry-After", "600");
+            exchange.sendResponseHeaders(429, -1);
+        });
+        String first = newEvent();
+        String second = newEvent();
+        dispatch();
+        receiver.answer(204);
+        dispatchAfter(Duration.ofSeconds(599));
+        assertThat(receivedInitiatives()).containsExactly(first);
+        assertThat(page(get(pagePath()), 200)).contains("pidió esperar hasta");
+
+        dispatchAfter(Duration.ofSeconds(2));
+
+        assertThat(receivedInitiatives()).containsExactlyInAnyOrder(first, first, second);
+        assertThat(api(get(path), 200).hasNonNull("retryAfter")).isFalse();
+    }
+
+    @Test
+    void aGoneReceiverPausesTheWebhookAndItsSuccessorGetsTheBacklog(@Autowired JdbcClient jdbc) throws Exception {
+        receiver.answer(410);
+        List<String> events = List.of(newEvent(), newEvent());
+        dispatch();
+        dispatchAfter(Duration.ofHours(1));
+        assertThat(receiver.requests()).hasSize(1);
+        assertThat(api(get(path), 200).path("pauseReason").asString()).isEqualTo("GONE");
+        assertThat(page(get("/"), 200)).contains("Hito pausó el webhook");
+        assertThat(page(get(pagePath()), 200)).contains("HTTP 410)");
+
+        try (WebhookReceiver successor = new WebhookReceiver()) {
+            assertThat(edit(Map.of("url", successor.url()), 200).at("/types/0").asString())
+                    .isEqualTo(REGISTERED);
+            api(post(path + "/resume"), 200);
+            dispatch();
+            assertThat(successor.requests())
+                    .extracting(it -> it.json().at("/data/initiative").asString())
+                    .isEqualTo(events);
+        }
+        assertThat(api(get(path), 200).path("status").asString()).isEqualTo("ENABLED");
+        assertThat(jdbc.sql(
+                                """
+                                SELECT event FROM audit_entry JOIN audit_value USING (stream, seq)
+                                WHERE event LIKE 'webhook.%' AND strpos(data::text, ?) > 0 ORDER BY seq
+                                """)
+                        .param(table.all().get(0).id().toString())
+                        .query(String.class)
+                        .list())
+                .containsExactly("webhook.created", "webhook.gone", "webhook.changed", "webhook.resumed");
+    }
+
+    @Test
+    void thePageEditsAWebhookWithoutShowingOrLosingItsUrl() throws Exception {
+        edit(Map.of("types", List.of("hito.milestone.*")), 200);
+        edit(Map.of("url", "ftp://127.0.0.1", "types", List.of("nothing")), 422);
+        String edit = pagePath() + "/edit";
+        String form = page(get(edit), 200);
+        assertThat(form)
+                .containsPattern("value=\"hito\\.milestone\\.\\*\"\\s+checked")
+                .doesNotContain(WebhookReceiver.URL_KEY);
+        String version = form.replaceFirst("(?s).*name=\"_version\" value=\"([^\"]*)\".*", "$1");
+        assertThat(page(post(edit).param("url", "nowhere").param("name", "CRM"), 422))
+                .contains("id=\"url-error\"", "value=\"CRM\"");
+
+        page(post(edit).param("url", "").param("name", "CRM").param("_version", version), 302);
+        page(post(edit).param("url", "").param("name", "ERP").param("_version", version), 409);
+
+        JsonNode saved = api(get(path), 200);
+        assertThat(saved.path("name").asString()).isEqualTo("CRM");
+        assertThat(saved.path("types")).extracting(JsonNode::asString).containsExactly("*");
+        api(post(path + "/test"), 200);
+        receiver.requests().get(0).verify(secret);
+    }
+
+    @Test
+    void aKeyEncryptsStoredAndNewCredentialsAndCanBeReplacedOrRemoved() throws Exception {
+        restartWithKeys(KEY, "");
+        create(Map.of("url", receiver.url()), 201);
+        List<Webhook> encrypted = table.all();
+        assertThat(encrypted).hasSize(2).allSatisfy(it -> assertThat(it.url() + it.secret())
+                .doesNotContain("whsec_", WebhookReceiver.URL_KEY));
+        restartWithKeys(KEY, "");
+        assertThat(table.all()).as("a further start changes nothing").isEqualTo(encrypted);
+
+        restartWithKeys(KEY + " too", KEY);
+        restartWithKeys(KEY + " too", "");
+        api(post(path + "/test"), 200);
+        receiver.requests().get(0).verify(secret);
+
+        restartWithKeys("", KEY + " too");
+        assertThat(table.all()).extracting(Webhook::url).containsOnly(receiver.url());
+        assertThatThrownBy(() -> new WebhookCipher(new WebhookSettings(false, Duration.ZERO, "short", "")))
+                .hasMessageContaining("openssl rand");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "another key that is also long enough"})
+    void aMissingOrWrongKeyPausesTheWebhookUntilTheKeyIsBack(String wrong) throws Exception {
+        restartWithKeys(KEY, "");
+        restartWithKeys(wrong, "");
+        String initiative = newEvent();
+        dispatch();
+        api(post(path + "/test"), 409);
+        assertThat(receiver.requests()).isEmpty();
+        assertThat(api(get(path), 200).path("status").asString()).isEqualTo("PAUSED");
+        assertThat(page(get("/"), 200)).contains("Hito pausó el webhook");
+        assertThat(page(get(pagePath()), 200)).contains("hito.webhooks.encryption-key");
+
+        restartWithKeys(KEY, "");
+        dispatch();
+
+        assertThat(receivedInitiatives()).containsExactly(initiative);
+    }
+
+    @Test
+    void aWebhookWhoseKeyIsLostWorksAgainWithItsUrlAndANewSecret() throws Exception {
+        restartWithKeys(KEY, "");
+        restartWithKeys("", "");
+        edit(Map.of("url", receiver.url()), 200);
+        api(post(path + "/secret"), 200);
+        assertThat(api(post(path + "/test"), 200).path("state").asString()).isEqualTo("DELIVERED");
+    }
+
+    @Test
+    void aRestoredCopySendsNothingUntilItIsConfirmed(@Autowired ApplicationContext context) throws Exception {
+        String initiative = newEvent();
+        RestoredCopy copy = new RestoredCopy(context);
+        try {
+            dispatch();
+            api(post(path + "/test"), 409);
+            assertThat(receiver.requests()).isEmpty();
+
+            api(post("/api/backups/go-live"), 204);
+            dispatch();
+        } finally {
+            copy.close();
+        }
+        assertThat(receivedInitiatives()).containsExactly(initiative);
+    }
+
+    @Test
+    void withoutWebhooksTheDispatcherRestsUntilOneIsCreated() throws Exception {
+        assertThat(dispatcher.skipsRound()).isFalse();
+        api(delete(path), 204);
+        dispatch();
+        assertThat(Stream.generate(dispatcher::skipsRound).limit(100).takeWhile(skips -> skips))
+                .hasSize(29);
+        dispatch();
+        create(Map.of("url", receiver.url()), 201);
+        assertThat(dispatcher.skipsRound()).isFalse();
     }
 
     @ParameterizedTest
@@ -322,11 +489,29 @@ class WebhooksTest {
                 get(path + "/deliveries"),
                 delete(path),
                 post(path + "/test"),
+                post(path + "/edit").contentType(MediaType.APPLICATION_JSON).content("{}"),
                 post(path + "/secret"),
                 post(path + "/pause"),
                 post(path + "/redeliver"))) {
             mvc.perform(request.with(other)).andExpect(status().isForbidden());
         }
+    }
+
+    private void restartWithKeys(String key, String previous) {
+        ReflectionTestUtils.setField(cipher, "settings", new WebhookSettings(false, Duration.ZERO, key, previous));
+        conversion.afterSingletonsInstantiated();
+    }
+
+    private String pagePath() {
+        return path.replace("/api", "");
+    }
+
+    private JsonNode edit(Map<String, Object> body, int expected) throws Exception {
+        return api(
+                post(path + "/edit")
+                        .contentType(MediaType.APPLICATION_JSON)
+                        .content(JsonMapper.shared().writeValueAsString(body)),
+                expected);
     }
 
     /** Registers an initiative and returns its id. */

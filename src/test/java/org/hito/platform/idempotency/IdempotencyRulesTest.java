@@ -45,6 +45,7 @@ class IdempotencyRulesTest {
             "CommunityJson.address",
             "NetworkPages.address",
             "SentCommunity.address",
+            "WebhookChange.url",
             "WebhookRequest.url",
             "WebhookPages.url");
 

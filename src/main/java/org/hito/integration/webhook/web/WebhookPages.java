@@ -2,11 +2,18 @@ package org.hito.integration.webhook.web;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import org.hito.command.Commands;
+import org.hito.command.FormVersions;
 import org.hito.command.Target;
 import org.hito.integration.event.EventTypes;
 import org.hito.integration.webhook.CreateWebhook;
 import org.hito.integration.webhook.CreateWebhook.WebhookRequest;
+import org.hito.integration.webhook.EditWebhook;
+import org.hito.integration.webhook.EditWebhook.WebhookChange;
 import org.hito.integration.webhook.ReplaceWebhookSecret;
 import org.hito.integration.webhook.Webhook;
 import org.hito.integration.webhook.WebhookDelivery.DeliveryState;
@@ -23,6 +30,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** The pages of webhooks. A new secret is shown without a redirect, so that it is never stored in the session. */
 @Controller
@@ -32,11 +40,13 @@ class WebhookPages {
     private final Webhooks webhooks;
     private final EventTypes eventTypes;
     private final Commands commands;
+    private final FormVersions versions;
 
-    WebhookPages(Webhooks webhooks, EventTypes eventTypes, Commands commands) {
+    WebhookPages(Webhooks webhooks, EventTypes eventTypes, Commands commands, FormVersions versions) {
         this.webhooks = webhooks;
         this.eventTypes = eventTypes;
         this.commands = commands;
+        this.versions = versions;
     }
 
     @GetMapping
@@ -76,6 +86,34 @@ class WebhookPages {
         }
     }
 
+    @GetMapping("/{id}/edit")
+    String editForm(@PathVariable String id, Model model) {
+        Webhook webhook = webhooks.get(id);
+        return form(webhook, new WebhookChange(null, EditWebhook.selectedTypes(webhook), webhook.name()), model);
+    }
+
+    @PostMapping("/{id}/edit")
+    String edit(
+            @PathVariable String id,
+            WebhookChange sent,
+            Model model,
+            HttpServletRequest request,
+            HttpServletResponse response,
+            RedirectAttributes redirect) {
+        // A browser sends nothing if no type is selected, which means all types here.
+        WebhookChange input =
+                new WebhookChange(sent.url(), Objects.requireNonNullElse(sent.types(), List.of()), sent.name());
+        try {
+            Webhook webhook = commands.run(EditWebhook.class, Target.of(request), input);
+            redirect.addFlashAttribute("notice", "webhooks.edited");
+            return "redirect:" + webhooks.page(webhook);
+        } catch (InvalidData invalid) {
+            response.setStatus(invalid.status().value());
+            model.addAttribute("errors", invalid.errors());
+            return form(webhooks.get(id), input, model);
+        }
+    }
+
     @PostMapping("/{id}/secret")
     String replaceSecret(HttpServletRequest request, Model model) {
         return showSecret(commands.run(ReplaceWebhookSecret.class, Target.of(request)), model);
@@ -91,7 +129,18 @@ class WebhookPages {
         model.addAttribute("input", input);
         model.addAttribute("formats", WebhookFormat.values());
         model.addAttribute("eventTypes", eventTypes.names());
-        return "webhook/new";
+        return "webhook/form";
+    }
+
+    private String form(Webhook webhook, WebhookChange input, Model model) {
+        model.addAttribute("input", input);
+        model.addAttribute("edited", webhooks.view(webhook));
+        model.addAttribute("version", versions.kept(versions.ofFields(EditWebhook.shownFields(webhook))));
+        // Patterns that were set through the API are offered too, so that saving the form keeps them.
+        Set<String> options = new TreeSet<>(eventTypes.names());
+        options.addAll(EditWebhook.selectedTypes(webhook));
+        model.addAttribute("eventTypes", options);
+        return "webhook/form";
     }
 
     private String showSecret(WebhookSecret secret, Model model) {
