@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Checkpoints;
+import org.hito.audit.RecordAlarm;
+import org.hito.audit.RecordAlarms;
 import org.hito.audit.TrailAlarm;
 import org.hito.audit.TrailEntry;
 import org.hito.audit.record.EarlierFacts;
@@ -37,12 +39,14 @@ public class SolvedAlarms implements EarlierFacts {
     private final SearchCheck search;
     private final People people;
     private final JdbcClient jdbc;
+    private final RecordAlarms records;
 
-    SolvedAlarms(Checkpoints checkpoints, SearchCheck search, People people, JdbcClient jdbc) {
+    SolvedAlarms(Checkpoints checkpoints, SearchCheck search, People people, JdbcClient jdbc, RecordAlarms records) {
         this.checkpoints = checkpoints;
         this.search = search;
         this.people = people;
         this.jdbc = jdbc;
+        this.records = records;
     }
 
     /** All of them, the last that was solved first. */
@@ -60,9 +64,35 @@ public class SolvedAlarms implements EarlierFacts {
                 .toList();
     }
 
+    /** All alarms about changed records: the open ones, then the resolved ones, each newest first. */
+    public List<RecordAlarm> ofRecords() {
+        reader();
+        return records.all().stream()
+                .sorted(Comparator.comparing(it -> !it.isOpen()))
+                .toList();
+    }
+
+    /** The last few alarms about records that were put back, unless the current user has dismissed them. */
+    public List<RecordAlarm> latestOfRecords() {
+        List<RecordAlarm> resolved =
+                ofRecords().stream().filter(it -> !it.isOpen()).toList();
+        if (resolved.isEmpty()) {
+            return resolved;
+        }
+        Instant until = dismissedUntil();
+        return resolved.stream()
+                .filter(it -> it.resolvedAt() != null && it.resolvedAt().isAfter(until))
+                .limit(FEW)
+                .toList();
+    }
+
     /** The last few that the acting person has not put away. */
     public List<TrailAlarm> latest() {
-        Instant until = jdbc.sql(
+        return solvedSince(dismissedUntil()).stream().limit(FEW).toList();
+    }
+
+    private Instant dismissedUntil() {
+        return jdbc.sql(
                         """
                         SELECT greatest(
                           (SELECT max(at) FROM audit_entry WHERE stream = 'system' AND event = :away AND actor = :person),
@@ -76,7 +106,6 @@ public class SolvedAlarms implements EarlierFacts {
                 .query((row, n) -> Optional.ofNullable(row.getTimestamp(1)).map(Timestamp::toInstant))
                 .single()
                 .orElse(Instant.EPOCH);
-        return solvedSince(until).stream().limit(FEW).toList();
     }
 
     /** Up to when each person had put them away while a table told of it. */

@@ -48,24 +48,31 @@ public class RecordCheck {
 
     private final Comparison.Source declared;
     private final ToldRecords told;
+    private final RecordAlarms alarms;
     private final int readWhole;
     private final TransactionTemplate moment;
     private volatile List<Difference> last = List.of();
 
     @Autowired
     RecordCheck(
-            Comparison.Source declared, JdbcTemplate jdbc, JsonMapper json, PlatformTransactionManager transactions) {
-        this(declared, jdbc, json, transactions, READ_WHOLE);
+            Comparison.Source declared,
+            RecordAlarms alarms,
+            JdbcTemplate jdbc,
+            JsonMapper json,
+            PlatformTransactionManager transactions) {
+        this(declared, alarms, jdbc, json, transactions, READ_WHOLE);
     }
 
     RecordCheck(
             Comparison.Source declared,
+            RecordAlarms alarms,
             JdbcTemplate jdbc,
             JsonMapper json,
             PlatformTransactionManager transactions,
             int readWhole) {
         this.readWhole = readWhole;
         this.declared = declared;
+        this.alarms = alarms;
         this.told = new ToldRecords(jdbc, json);
         this.moment = new TransactionTemplate(transactions);
         // tables and trail as of one moment: what others commit meanwhile is no difference
@@ -79,13 +86,18 @@ public class RecordCheck {
         return last;
     }
 
-    /** Compares all that holds now. */
+    /** Compares all records, remembers the result and logs its alarms. */
     public List<Difference> compare() {
-        List<Difference> found = Objects.requireNonNull(
-                moment.execute(status -> Stream.concat(differences(it -> true).stream(), declared.check(null).stream())
-                        .toList()));
+        List<Difference> found = alarms.compareAll(null, this::findAll);
         last = found;
         return found;
+    }
+
+    /** Compares all records and writes nothing, for a database on which Hito is not running. */
+    public List<Difference> findAll() {
+        return Objects.requireNonNull(
+                moment.execute(status -> Stream.concat(differences(it -> true).stream(), declared.check(null).stream())
+                        .toList()));
     }
 
     /** Compares all kinds of records of one initiative. */
@@ -142,12 +154,19 @@ public class RecordCheck {
      *
      * @param compared which of the differences that are known were looked at again
      */
-    private synchronized void remember(Predicate<Difference> compared, List<Difference> found) {
-        List<Difference> before = last.stream().filter(compared).toList();
-        if (!new HashSet<>(before).equals(new HashSet<>(found))) {
-            last = Stream.concat(last.stream().filter(compared.negate()), found.stream())
+    private void remember(Predicate<Difference> compared, List<Difference> found) {
+        List<Difference> before;
+        List<Difference> after;
+        synchronized (this) {
+            before = last;
+            if (before.stream().filter(compared).collect(Collectors.toSet()).equals(new HashSet<>(found))) {
+                return;
+            }
+            after = Stream.concat(before.stream().filter(compared.negate()), found.stream())
                     .toList();
+            last = after;
         }
+        alarms.update(before, after);
     }
 
     /**

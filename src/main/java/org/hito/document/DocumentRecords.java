@@ -14,7 +14,6 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.Comparison.Share;
-import org.hito.audit.LoggedReads;
 import org.hito.audit.record.FilesOnPages;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
@@ -26,7 +25,7 @@ import org.springframework.stereotype.Component;
 
 /** Declares uploaded files, and compares their content with the hash in the audit log. */
 @Component
-class DocumentRecords implements RecordDeclaration, LoggedReads {
+class DocumentRecords implements RecordDeclaration {
 
     private static final String DOCUMENT = "document";
     private static final String SIZE = "size";
@@ -66,11 +65,6 @@ class DocumentRecords implements RecordDeclaration, LoggedReads {
     DocumentRecords(JdbcClient jdbc, FilesOnPages pages) {
         this.jdbc = jdbc;
         this.pages = pages;
-    }
-
-    @Override
-    public List<String> loggedPaths() {
-        return List.of("/documents/**");
     }
 
     @Override

@@ -96,6 +96,9 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("person", "person")
+                        .notCompared(
+                                "names of firm users, and passwords",
+                                "Names must be erasable, and passwords are never logged.")
                         .searchable(Searchable.of("person", "person it", "it.display_name", "/people/{it.id}")
                                 .matching("it.display_name || ' ' || it.username")
                                 .withoutInitiative()

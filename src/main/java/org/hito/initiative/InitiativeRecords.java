@@ -3,7 +3,6 @@ package org.hito.initiative;
 import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
-import org.hito.audit.LoggedReads;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
@@ -13,7 +12,7 @@ import org.springframework.stereotype.Component;
 
 /** Declares initiatives. */
 @Component
-class InitiativeRecords implements RecordDeclaration, LoggedReads {
+class InitiativeRecords implements RecordDeclaration {
 
     private final InitiativeAccess access;
     private final People people;
@@ -24,13 +23,9 @@ class InitiativeRecords implements RecordDeclaration, LoggedReads {
     }
 
     @Override
-    public List<String> loggedPaths() {
-        return List.of("/initiatives/**");
-    }
-
-    @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("initiative", "initiative")
+                .comparedAs("initiative")
                 .liveTable(InitiativeLiveTables.initiatives(people))
                 .readableBy(READERS)
                 .notSearchable("Finder adds initiatives to the results from InitiativeList")

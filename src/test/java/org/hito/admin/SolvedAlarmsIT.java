@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.hito.audit.Checkpoints;
+import org.hito.audit.RecordAlarms;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailAlarm;
 import org.hito.audit.TrailVerifier.Flaw;
@@ -67,7 +68,7 @@ class SolvedAlarmsIT {
         found.add(alarm(9, null));
         Checkpoints checkpoints = mock(Checkpoints.class);
         when(checkpoints.alarms()).thenReturn(found);
-        SolvedAlarms alarms = new SolvedAlarms(checkpoints, mock(SearchCheck.class), people, jdbc);
+        SolvedAlarms alarms = new SolvedAlarms(checkpoints, mock(SearchCheck.class), people, jdbc, mock(RecordAlarms.class));
         UUID auditor = community.person("auditor", "AUDITOR");
 
         community.run(auditor, () -> {
@@ -91,7 +92,7 @@ class SolvedAlarmsIT {
         Checkpoints checkpoints = mock(Checkpoints.class);
         when(checkpoints.alarms())
                 .thenReturn(List.of(alarm(1, now.minus(Duration.ofDays(2))), alarm(2, now.plus(Duration.ofDays(1)))));
-        SolvedAlarms alarms = new SolvedAlarms(checkpoints, mock(SearchCheck.class), people, jdbc);
+        SolvedAlarms alarms = new SolvedAlarms(checkpoints, mock(SearchCheck.class), people, jdbc, mock(RecordAlarms.class));
         UUID auditor = community.person("auditor", "AUDITOR");
         jdbc.sql("INSERT INTO upkeep_alarms_put_away (person, until) VALUES (?, ?)")
                 .params(auditor, java.sql.Timestamp.from(now))

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * Whoever adds a column to a table of records compares it with the trail, in {@link SpoiledRecordsIT}, or says here why not; what is left out
  * of all that people read stands in {@code auditing.md} as well.
  */
-class ComparedColumnsTest {
+public class ComparedColumnsTest {
 
     private static final Pattern SET = Pattern.compile("(?:^|, )(\\w+) =");
 
@@ -30,6 +30,18 @@ class ComparedColumnsTest {
             """
             assessment_questionnaire | scheme title title_en content withdrawn
             business_answer | need project encounter
+            business_network | name purpose founded_on person
+            business_network_event | network kind day words amount evidence person
+            business_network_member | network organisation since until grounds
+            business_network_presence | event organisation
+            business_network_rules | words day
+            community_logo | content
+            community_setting | value
+            operation_action | year axis name deliverable owner starts_on ends_on waits waits_for money indicator
+            operation_action | baseline progress status note
+            operation_agreement | text person
+            operation_signature | version organisation signer signed_on on_paper person
+            operation_representation | topic forum outcome person
             business_market_step | organisation person
             encounter_deal | channel
             contribution_movement | contribution kind told_by
@@ -83,11 +95,12 @@ class ComparedColumnsTest {
             business_commitment_result | commitment person at number | who wrote it down, which its entry tells
             business_market_step | help_kind help_id at | what helped is told by its name
             business_need | form person at | how a need came in
-            business_network business_network_event business_network_member business_network_presence business_network_rules | * | business of firms with one another
+            business_network business_network_event | at | order
+            business_network_rules | meeting | the meeting that changed them, whose entry comes before theirs
             business_outcome | person at | who wrote it down, which its entry tells
             business_question | * | what is still asked
             cluster_service | registered_at | order
-            community_logo community_setting | * | the community
+            community_setting | changed_by changed_at | who changed it, which its entry tells
             contribution | told_by | which form tells of it
             council_agenda_paper council_agenda_proposal council_named_agenda council_usual_agenda | * | agendas and their papers
             council_body | demo created_at | order
@@ -125,13 +138,15 @@ class ComparedColumnsTest {
             inbox_comment | mentioned at | who was notified, and the order
             initiative_plan_change | day_before at | the day that the change before it or the first plan told
             initiative_settled | * | what became of open matters at the end
-            operation_action operation_action_link | * | actions of a year
-            operation_agreement operation_signature | * | agreements with their signatures
+            operation_action | position | order
+            operation_action_link | * | secret links of the owners of actions
+            operation_agreement operation_signature | at | order
+            operation_signature | evidence | which files belong to it; the files are compared
             operation_appointment | recorded_at | order
             operation_backing | * | what backs an initiative
             operation_founding | opened_at | since when something could be founded
             operation_paper | at | the day that a plan or report was given
-            operation_representation | * | what was said to governments
+            operation_representation | mandate general_interest position meetings result evidence at | logged as form answers
             operation_year | begun_at | order
             organisation | name_key former_names named_by registered_at | how it is found, and how it was called before
             organisation_identity | * | with which of two initiatives a firm identifies
@@ -177,6 +192,14 @@ class ComparedColumnsTest {
         Set<String> there = Stream.concat(columns.stream(), columns.stream().map(ComparedColumnsTest::whole))
                 .collect(Collectors.toSet());
         assertThat(left).as("columns that are gone").isNotEmpty().allMatch(there::contains);
+    }
+
+    /** The tables of which no column is compared. */
+    public static List<String> tablesLeftOut() {
+        return lines(LEFT_OUT)
+                .filter(it -> it[1].equals("*"))
+                .flatMap(it -> Arrays.stream(it[0].split(" ")))
+                .toList();
     }
 
     private static void add(Set<String> known, String table, List<String> columns) {

@@ -28,6 +28,9 @@ class LongHistoriesIT {
     private static final int PAGES_OF_KIND = Depth.of(1, 2);
 
     @Autowired
+    RecordAlarms alarms;
+
+    @Autowired
     Comparison.Source records;
 
     @Autowired
@@ -52,7 +55,7 @@ class LongHistoriesIT {
     @BeforeEach
     void everyHistoryIsLong() {
         words.takeUp();
-        narrow = new RecordCheck(records, jdbc, json, transactions, 0);
+        narrow = new RecordCheck(records, alarms, jdbc, json, transactions, 0);
         firm = jdbc.queryForObject(
                 """
                 SELECT o.id FROM organisation o WHERE o.merged_into IS NULL AND (SELECT count(*) FROM audit_word w
@@ -64,7 +67,7 @@ class LongHistoriesIT {
 
     @Test
     void pages_of_every_kind_tell_the_same() {
-        RecordCheck whole = new RecordCheck(records, jdbc, json, transactions, Integer.MAX_VALUE);
+        RecordCheck whole = new RecordCheck(records, alarms, jdbc, json, transactions, Integer.MAX_VALUE);
         List<String> pages = records.create(it -> true).stream()
                 .flatMap(kind -> kind.rows().all().stream()
                         .map(Row::path)

@@ -204,6 +204,34 @@ class SpoiledRecordsIT {
     private final Random random = new Random(17);
 
     @Test
+    void forgedActionsAgreementsAndAdvocacyAreNamed() throws SQLException {
+        Map<String, String> forgeries = Map.of(
+                "plan-action",
+                """
+                UPDATE operation_action SET progress = 99 WHERE progress = 0
+                UPDATE operation_action SET progress = progress - 1 WHERE progress > 0
+                UPDATE operation_action SET status = 'DONE' WHERE status <> 'DONE'
+                UPDATE operation_action SET ends_on = ends_on + 30
+                UPDATE operation_action SET note = 'Nada'
+                UPDATE operation_action SET money = 1
+                UPDATE operation_action SET owner = 'Nadie'
+                DELETE FROM operation_action
+                """,
+                "agreement",
+                """
+                UPDATE operation_agreement SET text = text || '.'
+                UPDATE operation_signature SET signed_on = signed_on - 1
+                DELETE FROM operation_signature
+                """,
+                "representation",
+                "UPDATE operation_representation SET topic = 'Otro'");
+        List<String> missed = owning(owner -> forgeries.entrySet().stream()
+                .flatMap(it -> Forgeries.missed(records, owner, it.getKey(), it.getValue()).stream())
+                .toList());
+        assertThat(missed).isEmpty();
+    }
+
+    @Test
     void each_small_change_of_a_record_is_named() throws Exception {
         holdAndFind();
         assertThat(owning(this::unnamed)).isEmpty();

@@ -62,7 +62,7 @@ final class RecordComparison {
                             "jsonMapper",
                             json.build())
                     .forEach(beans::registerSingleton);
-            return beans.getBean(RecordCheck.class).compare();
+            return beans.getBean(RecordCheck.class).findAll();
         } finally {
             beans.destroySingletons();
         }

@@ -4,9 +4,12 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.hito.admin.SolvedAlarms;
+import org.hito.audit.RecordAlarm;
 import org.hito.audit.TrailAlarm;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +32,12 @@ class SolvedAlarmApi {
 
     /**
      * @param seq number of the entry, or 0 where it is about the whole history
+     * @param flaw {@code RECORD_DIFFERS} for a changed record
      * @param solvedAt null while it stands
+     * @param record the kind of a changed record, or null for an alarm about the audit log
      */
     @Schema(name = "SolvedAlarm")
-    record AlarmJson(String stream, long seq, String flaw, OffsetDateTime at, @Nullable OffsetDateTime solvedAt) {}
+    record AlarmJson(String stream, long seq, String flaw, OffsetDateTime at, @Nullable OffsetDateTime solvedAt, @Nullable String record) {}
 
     private final SolvedAlarms alarms;
     private final CommunityCalendar calendar;
@@ -48,11 +53,29 @@ class SolvedAlarmApi {
             description =
                     "Returns resolved alarms by default. Use `state=STANDING` for open ones or `state=ALL` for both.")
     List<AlarmJson> all(@RequestParam(defaultValue = "SOLVED") Asked state) {
-        return Stream.concat(
+        Stream<AlarmJson> ofLog = Stream.concat(
                         state == Asked.SOLVED ? Stream.of() : alarms.standing().stream(),
                         state == Asked.STANDING ? Stream.of() : alarms.all().stream())
-                .map(this::json)
+                .map(this::json);
+        Stream<AlarmJson> ofRecords = alarms.ofRecords().stream()
+                .filter(it -> state == Asked.ALL || it.isOpen() == (state == Asked.STANDING))
+                .map(this::json);
+        return Stream.concat(ofLog, ofRecords)
+                .sorted(Comparator.comparing((AlarmJson it) -> it.solvedAt() == null)
+                        .thenComparing(it -> Objects.requireNonNullElse(it.solvedAt(), it.at()))
+                        .reversed())
                 .toList();
+    }
+
+    private AlarmJson json(RecordAlarm alarm) {
+        Instant resolved = alarm.resolvedAt();
+        return new AlarmJson(
+                alarm.stream(),
+                0,
+                "RECORD_DIFFERS",
+                calendar.at(alarm.foundAt()),
+                resolved == null ? null : calendar.at(resolved),
+                alarm.kind());
     }
 
     private AlarmJson json(TrailAlarm alarm) {
@@ -62,6 +85,7 @@ class SolvedAlarmApi {
                 alarm.seq(),
                 alarm.flaw().name(),
                 calendar.at(alarm.at()),
-                solved == null ? null : calendar.at(solved));
+                solved == null ? null : calendar.at(solved),
+                null);
     }
 }

@@ -23,6 +23,7 @@ class SolvedAlarmPages {
         model.addAttribute(
                 "alarms",
                 Stream.concat(alarms.standing().stream(), alarms.all().stream()).toList());
+        model.addAttribute("records", alarms.ofRecords());
         return "upkeep/solved-alarms";
     }
 }

@@ -1,7 +1,6 @@
 package org.hito.assessment.web;
 
 import io.swagger.v3.oas.annotations.Operation;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.hito.assessment.answer.AssessmentItem;
@@ -9,12 +8,10 @@ import org.hito.assessment.answer.Assessor;
 import org.hito.assessment.answer.EvidenceFolder;
 import org.hito.assessment.answer.InitiativeAssessment;
 import org.hito.assessment.questionnaire.QuestionnaireSummary;
-import org.hito.dashboard.ReadingTrail;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.ExpensiveExport;
-import org.hito.platform.web.Paths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -30,12 +27,10 @@ class AssessmentApi {
 
     private final Assessor assessor;
     private final EvidenceFolder folder;
-    private final ReadingTrail log;
 
-    AssessmentApi(Assessor assessor, EvidenceFolder folder, ReadingTrail log) {
+    AssessmentApi(Assessor assessor, EvidenceFolder folder) {
         this.assessor = assessor;
         this.folder = folder;
-        this.log = log;
     }
 
     @GetMapping("/api/initiatives/{id}/assessments")
@@ -71,11 +66,9 @@ class AssessmentApi {
     void evidence(
             @PathVariable String id,
             @PathVariable String scheme,
-            HttpServletRequest request,
             HttpServletResponse response)
             throws IOException {
         Assessor.Selection selection = assessor.select(id, scheme);
-        log.exported(Paths.asked(request), "zip");
         response.setContentType("application/zip");
         response.setHeader(
                 HttpHeaders.CONTENT_DISPOSITION,

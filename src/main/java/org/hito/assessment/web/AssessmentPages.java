@@ -1,11 +1,9 @@
 package org.hito.assessment.web;
 
-import java.util.List;
 import java.util.UUID;
 import org.hito.assessment.answer.AddGapTodo;
 import org.hito.assessment.answer.Assessor;
 import org.hito.assessment.answer.InitiativeAssessment;
-import org.hito.audit.LoggedReads;
 import org.hito.command.Commands;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.CurrentActor;
@@ -21,7 +19,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 /** Shows the assessments of an initiative. */
 @Controller
 @RequestMapping("/initiatives/{id}/assessments")
-class AssessmentPages implements LoggedReads {
+class AssessmentPages {
 
     private static final int EVIDENCE_ON_PAGE = 500;
 
@@ -38,11 +36,6 @@ class AssessmentPages implements LoggedReads {
         this.commands = commands;
         this.colleagues = colleagues;
         this.actor = actor;
-    }
-
-    @Override
-    public List<String> loggedPaths() {
-        return List.of("/initiatives/*/assessments/*", "/initiatives/*/assessments/*/items/*");
     }
 
     @GetMapping

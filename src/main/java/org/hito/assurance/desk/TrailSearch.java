@@ -28,11 +28,13 @@ import org.springframework.stereotype.Component;
 @Component
 public class TrailSearch {
 
-    /** What auditors read and checked themselves would stand before everything else. */
-    private static final Set<String> READING = Set.of("audit.read", "audit.exported", "audit.verified");
+    /** Left out by default, because an auditor's own reads and checks would come before everything else. */
+    private static final Set<String> READING = Set.of("audit.read", "audit.verified");
+
+    private static final Set<String> ACCESS = Set.of("audit.read", "audit.verified", "audit.exported");
 
     private static final Set<String> NO_CHANGE =
-            Stream.concat(READING.stream(), Stream.of("access.refused")).collect(Collectors.toUnmodifiableSet());
+            Stream.concat(ACCESS.stream(), Stream.of("access.refused")).collect(Collectors.toUnmodifiableSet());
 
     private static final String ERASED = "audit.value-erased";
 
@@ -42,7 +44,10 @@ public class TrailSearch {
     /** What happened to the histories themselves: nobody read anything. */
     private static final Set<String> UPKEEP = Set.of(
             "upkeep",
+            "audit.baseline-recorded",
             "audit.copy-joined",
+            "audit.difference-found",
+            "audit.difference-resolved",
             "audit.earlier-facts-told",
             "audit.earlier-steps-recorded",
             "audit.messages-held",
@@ -204,7 +209,7 @@ public class TrailSearch {
             case "person" -> PEOPLE;
             case "role" -> ROLES;
             case "keeping" -> KEEPING;
-            case "audit" -> READING;
+            case "audit" -> ACCESS;
             case "upkeep" -> UPKEEP;
             default -> Set.of(asked);
         };

@@ -74,6 +74,12 @@ public interface Aspect {
         List<Difference> differences(@Nullable String page);
     }
 
+    /** @param kinds the comparisons, declared by other record types, that read the tables of this one */
+    record ComparedAs(List<String> kinds) implements Aspect {}
+
+    /** Both texts are English and appear in the manual. */
+    record NotCompared(String what, String reason) implements Aspect {}
+
     record Recheck(BiPredicate<String, Difference> repeats) implements Aspect {}
 
     /** The page of another record type that shows a simple record, and the column with that page's id. */

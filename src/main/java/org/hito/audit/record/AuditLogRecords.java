@@ -4,6 +4,7 @@ import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
 import org.hito.audit.MessageHold;
+import org.hito.audit.RecordAlarms;
 import org.springframework.stereotype.Component;
 
 /** Declares the events that the audit log writes about itself. */
@@ -15,7 +16,10 @@ class AuditLogRecords implements RecordDeclaration {
         return List.of(RecordType.withoutTable("audit-log")
                 .events(
                         "access.refused",
+                        RecordedBaselines.EVENT,
                         "audit.copy-joined",
+                        RecordAlarms.FOUND,
+                        RecordAlarms.RESOLVED,
                         "audit.exported",
                         MessageHold.HELD,
                         MessageHold.WENT_LIVE,

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Difference;
+import org.hito.audit.RecordAlarms;
 import org.hito.audit.RecordCheck;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.past.Past;
@@ -44,16 +45,18 @@ public class EarlierRecords {
     private final Past past;
     private final JdbcClient jdbc;
     private final CommunityCalendar calendar;
+    private final RecordAlarms alarms;
     private final NavigableMap<LocalDate, List<Difference>> found = new ConcurrentSkipListMap<>();
     private final Map<LocalDate, Long> looked = new HashMap<>();
     private @Nullable LocalDate reached;
     private LocalDate lookedAgain = LocalDate.MIN;
 
-    EarlierRecords(RecordCheck records, Past past, JdbcClient jdbc, CommunityCalendar calendar) {
+    EarlierRecords(RecordCheck records, Past past, JdbcClient jdbc, CommunityCalendar calendar, RecordAlarms alarms) {
         this.records = records;
         this.past = past;
         this.jdbc = jdbc;
         this.calendar = calendar;
+        this.alarms = alarms;
     }
 
     /** What differed on that day, when it was looked at last. */
@@ -120,11 +123,11 @@ public class EarlierRecords {
             List<Difference> standing = before.stream().filter(now::contains).toList();
             before.stream().filter(it -> !now.contains(it)).forEach(gone::add);
             if (now.isEmpty()) {
-                found.remove(day);
+                remember(day, List.of());
             } else if (System.nanoTime() < end) {
                 look(day);
             } else {
-                found.put(day, standing);
+                remember(day, standing);
             }
         }
     }
@@ -159,11 +162,19 @@ public class EarlierRecords {
             Collection<Difference> later = new HashSet<>(as(end.plus(BETWEEN_CLOCKS)));
             differences = differences.stream().filter(later::contains).toList();
         }
+        remember(day, differences);
+    }
+
+    /** What differs today as well has its alarm already. */
+    private void remember(LocalDate day, List<Difference> differences) {
         if (differences.isEmpty()) {
             found.remove(day);
         } else {
             found.put(day, differences);
         }
+        Set<Difference> today = new HashSet<>(records.last());
+        alarms.compareAll(
+                day, () -> differences.stream().filter(it -> !today.contains(it)).toList());
     }
 
     /** Files never change in their rows, and are hashed whenever they are handed out. */

@@ -332,6 +332,19 @@ public final class RecordType<T> {
         return with(new Comparisons(create));
     }
 
+    /** Names the comparisons of other record types that cover this one. */
+    public RecordType<T> comparedAs(String... kinds) {
+        return with(new Aspect.ComparedAs(List.of(kinds)));
+    }
+
+    /**
+     * States that the record, or a part of it, is not compared with the audit log. A type with a table needs this or a comparison.
+     * {@code auditing.md} lists both texts.
+     */
+    public RecordType<T> notCompared(String what, String reason) {
+        return with(new Aspect.NotCompared(what, reason));
+    }
+
     public RecordType<T> checkedBy(Check check) {
         return with(check);
     }
@@ -366,6 +379,14 @@ public final class RecordType<T> {
 
     public <A extends Aspect> Optional<A> first(Class<A> kind) {
         return all(kind).stream().findFirst();
+    }
+
+    /** Whether the type has a comparison of its own, or names one. */
+    boolean isCompared() {
+        return !fields.isEmpty()
+                || first(Comparisons.class).isPresent()
+                || first(Check.class).isPresent()
+                || first(Aspect.ComparedAs.class).isPresent();
     }
 
     boolean hasInitiative() {

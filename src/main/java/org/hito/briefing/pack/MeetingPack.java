@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
-import org.hito.audit.LoggedReads;
 import org.hito.briefing.brief.BriefTexts;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
@@ -19,7 +18,7 @@ import org.springframework.stereotype.Component;
 
 /** Builds the pack of a session for the current user. Packs are not stored, so a recusal applies to the next download. */
 @Component
-public class MeetingPack implements LoggedReads {
+public class MeetingPack {
 
     private static final int CONCURRENT_PACKS = 2;
     private static final int FEW_DOCUMENTS = 2;
@@ -64,11 +63,6 @@ public class MeetingPack implements LoggedReads {
         this.binder = binder;
         this.progress = progress;
         this.texts = texts;
-    }
-
-    @Override
-    public List<String> loggedPaths() {
-        return List.of("/sessions/*/pack.pdf");
     }
 
     /** Whether the pack takes long enough to need a progress page. */

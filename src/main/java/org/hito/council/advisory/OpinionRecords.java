@@ -12,7 +12,6 @@ import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Rows;
-import org.hito.audit.LoggedReads;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -26,7 +25,7 @@ import org.springframework.stereotype.Component;
 
 /** Declares requests for the opinion of advisers, and the opinions given. */
 @Component
-class OpinionRecords implements RecordDeclaration, LoggedReads {
+class OpinionRecords implements RecordDeclaration {
 
     private static final String PAGE = "/opinions/{id}";
     private static final String OPINION = "opinion";
@@ -46,11 +45,6 @@ class OpinionRecords implements RecordDeclaration, LoggedReads {
     OpinionRecords(TrailedRows rows, Consultations consultations) {
         this.rows = rows;
         this.consultations = consultations;
-    }
-
-    @Override
-    public List<String> loggedPaths() {
-        return List.of("/opinions/**");
     }
 
     @Override

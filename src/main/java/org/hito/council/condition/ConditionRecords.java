@@ -16,7 +16,6 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
-import org.hito.audit.LoggedReads;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.PublishedEvents;
@@ -28,7 +27,7 @@ import org.springframework.stereotype.Component;
 
 /** Declares the conditions of decisions. The latest event of a condition gives its status. */
 @Component
-class ConditionRecords implements RecordDeclaration, LoggedReads {
+class ConditionRecords implements RecordDeclaration {
 
     private static final String CONDITION = "condition";
     private static final String SET = "council.condition-set";
@@ -108,13 +107,11 @@ class ConditionRecords implements RecordDeclaration, LoggedReads {
     }
 
     @Override
-    public List<String> loggedPaths() {
-        return List.of("/conditions/**");
-    }
-
-    @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("condition", "council_condition")
+                .notCompared(
+                        "motions about conditions that wait for a session",
+                        "The vote on the motion is compared.")
                 .liveTable(ConditionLiveTable.of(conditions))
                 .searchable(Searchable.of("condition", "council_condition it", "it.text", "/conditions/{it.id}")
                         .inInitiative("(SELECT initiative FROM council_item WHERE id = it.item)")

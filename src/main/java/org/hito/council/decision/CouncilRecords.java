@@ -21,7 +21,6 @@ import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.HistoryEntry;
-import org.hito.audit.LoggedReads;
 import org.hito.audit.record.EntryLinks;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PublishedEvents;
@@ -42,7 +41,7 @@ import org.springframework.stereotype.Component;
 
 /** Declares what bodies are asked and decide: items, voting rounds, ballots and resolutions. */
 @Component
-class CouncilRecords implements RecordDeclaration, LoggedReads {
+class CouncilRecords implements RecordDeclaration {
 
     /** How a ballot was given, by what its entry is. */
     private static final Map<String, Way> WAYS = Map.ofEntries(
@@ -155,14 +154,13 @@ class CouncilRecords implements RecordDeclaration, LoggedReads {
     }
 
     @Override
-    public List<String> loggedPaths() {
-        return List.of("/rounds/**", "/bodies/**", "/decisions/**");
-    }
-
-    @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("item", "council_item")
+                        .comparedAs("question")
+                        .notCompared(
+                                "planned reviews of decisions",
+                                "They are reminders and decide nothing.")
                         .parts("council_review")
                         .readableBy(READERS)
                         .events(
@@ -174,6 +172,11 @@ class CouncilRecords implements RecordDeclaration, LoggedReads {
                         .address("/items/{id}")
                         .titledBy("title"),
                 RecordType.of("ballot", "council_ballot")
+                        .comparedAs("ballot")
+                        .notCompared(
+                                "the notes of votes by phone, and secret ballots while their vote is open",
+                                "The ballot of a vote by phone is compared. A secret ballot is never logged; its "
+                                + "count is.")
                         .parts("council_phoned_vote", "council_sealed_vote")
                         .readableBy(ReadRule.BALLOT)
                         .events(

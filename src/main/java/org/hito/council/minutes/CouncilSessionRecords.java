@@ -65,6 +65,10 @@ class CouncilSessionRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("session", "council_session")
+                .notCompared(
+                        "agendas of unfinished sessions; order, documents, guests, apologies and remarks; "
+                                + "attendance before closing",
+                        "They prepare a session. Its outcomes, final attendance and minutes are compared.")
                 .searchable(Searchable.of(
                                 "session",
                                 "council_session it JOIN council_body b ON b.id = it.body",

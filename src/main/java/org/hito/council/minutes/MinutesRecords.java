@@ -50,6 +50,9 @@ class MinutesRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("minutes", "council_minutes")
+                .notCompared(
+                        "draft minutes and their comments",
+                        "Drafts change freely. Approved minutes are compared.")
                 .searchable(Searchable.of(
                                 "minutes",
                                 "council_minutes it JOIN council_body b ON b.id = it.body",

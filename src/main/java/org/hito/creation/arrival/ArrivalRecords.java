@@ -18,6 +18,9 @@ class ArrivalRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("arrival", "creation_arrival")
+                .notCompared(
+                        "the imported answers and earlier minutes of an initiative that was brought in",
+                        "They were made outside Hito. The initiative and its milestones are compared.")
                 .parts("creation_arrival_milestone")
                 .readableBy(READERS)
                 .events(

@@ -53,6 +53,7 @@ class DossierRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("dossier", "creation_dossier")
+                .comparedAs("dossier")
                 .retainedAs(DECISIONS)
                 .files(PageFiles.onPage("/initiatives/{id}/dossier", OF_PHASE))
                 .files(PageFiles.onPage("/initiatives/{id}/dossier/print", OF_PHASE))

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import org.hito.audit.record.KnownDifferences;
-import org.hito.dashboard.ReadingTrail;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PlainName;
@@ -26,21 +25,18 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.config.annotation.InterceptorRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 
-/** Answers {@code ?export=xlsx} with the {@link ListExport lists} of a page instead of its view, and logs the export. */
+/** Answers {@code ?export=xlsx} with the {@link ListExport lists} of a page instead of its view. */
 @Component
 class ListDownloads implements HandlerInterceptor, WebMvcConfigurer {
 
-    private final ReadingTrail reading;
     private final KnownDifferences differences;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
 
     ListDownloads(
-            @Lazy ReadingTrail reading,
             @Lazy KnownDifferences differences,
             @Lazy CommunityCalendar calendar,
             MessageSource texts) {
-        this.reading = reading;
         this.differences = differences;
         this.calendar = calendar;
         this.texts = texts;
@@ -65,26 +61,26 @@ class ListDownloads implements HandlerInterceptor, WebMvcConfigurer {
         if (request.getAttribute(Frame.NOT_SHOWN) != null) {
             throw new BadInput("problem.past-of-list");
         }
-        xlsx(lists, Paths.asked(request), request, response);
+        xlsx(lists, Paths.asked(request), response);
         view.clear();
     }
 
     /** @param page the page that shows the same records; its integrity warning goes into the file */
-    void xlsx(List<ListExport<?>> lists, String page, HttpServletRequest request, HttpServletResponse response)
+    void xlsx(List<ListExport<?>> lists, String page, HttpServletResponse response)
             throws IOException {
         // built before anything is sent, so that a failure gives an error page and not half a file
         byte[] file =
                 new ListWorkbook(texts, LocaleContextHolder.getLocale(), calendar.zone()).write(lists, warning(page));
-        attach(lists.get(0), "xlsx", request, response);
+        attach(lists.get(0), "xlsx", response);
         response.setContentType(XlsxSheet.CONTENT_TYPE);
         response.getOutputStream().write(file);
     }
 
     /** For a list of texts, numbers and dates. */
-    void csv(ListExport<?> list, String page, HttpServletRequest request, HttpServletResponse response)
+    void csv(ListExport<?> list, String page, HttpServletResponse response)
             throws IOException {
         String warning = warning(page);
-        attach(list, "csv", request, response);
+        attach(list, "csv", response);
         response.setContentType("text/csv;charset=UTF-8");
         PrintWriter out = response.getWriter();
         out.write('\ufeff');
@@ -99,9 +95,7 @@ class ListDownloads implements HandlerInterceptor, WebMvcConfigurer {
         return differences.on(page).isEmpty() ? null : differences.warning();
     }
 
-    private void attach(ListExport<?> list, String format, HttpServletRequest request, HttpServletResponse response) {
-        String query = request.getQueryString();
-        reading.exported(Paths.asked(request) + (query == null ? "" : "?" + query), format);
+    private void attach(ListExport<?> list, String format, HttpServletResponse response) {
         String name = PlainName.of(text(list.title())).replace(' ', '-');
         response.setHeader("Content-Disposition", "attachment; filename=\"" + name + "." + format + "\"");
     }

@@ -1,7 +1,6 @@
 package org.hito.dashboard.export;
 
 import io.swagger.v3.oas.annotations.Operation;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.math.RoundingMode;
@@ -37,17 +36,17 @@ class MeasurementDownloads {
     @GetMapping({"/initiatives/{id}/measurements.csv", "/api/initiatives/{id}/measurements.csv"})
     @ExpensiveExport
     @Operation(summary = "Export the measurements of an initiative as a CSV file that can be imported again")
-    void csv(@PathVariable String id, HttpServletRequest request, HttpServletResponse response) throws IOException {
+    void csv(@PathVariable String id, HttpServletResponse response) throws IOException {
         UUID initiative = Ids.ofInitiative(id);
-        downloads.csv(list(initiative), page(initiative), request, response);
+        downloads.csv(list(initiative), page(initiative), response);
     }
 
     @GetMapping({"/initiatives/{id}/measurements.xlsx", "/api/initiatives/{id}/measurements.xlsx"})
     @ExpensiveExport
     @Operation(summary = "Export the measurements of an initiative as a workbook that can be imported again")
-    void xlsx(@PathVariable String id, HttpServletRequest request, HttpServletResponse response) throws IOException {
+    void xlsx(@PathVariable String id, HttpServletResponse response) throws IOException {
         UUID initiative = Ids.ofInitiative(id);
-        downloads.xlsx(List.of(list(initiative)), page(initiative), request, response);
+        downloads.xlsx(List.of(list(initiative)), page(initiative), response);
     }
 
     private ListExport<Row> list(UUID initiative) {

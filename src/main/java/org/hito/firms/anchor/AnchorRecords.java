@@ -21,6 +21,9 @@ class AnchorRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("anchor", "business_anchor")
+                .notCompared(
+                        "anchor firms and the firms that they pull along",
+                        "Their entries name the firms only by the names of that day.")
                 .searchable(Searchable.of(
                                 "anchor",
                                 "business_anchor it JOIN organisation o ON o.id = it.organisation AND it.version = 1",

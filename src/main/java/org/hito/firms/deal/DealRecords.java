@@ -62,6 +62,7 @@ class DealRecords implements RecordDeclaration {
                         .liveTable(liveTable())
                         .comparedBy(this::comparisons),
                 RecordType.of("agreed-contact", "encounter_contact")
+                        .comparedAs("contact")
                         .readableBy(TEAM)
                         .events("business.contact-agreed", "business.contact-corrected", "business.contact-removed")
                         .keepsOrganisation("firm", "other")

@@ -54,6 +54,9 @@ class EncounterRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("encounter", "encounter")
+                .notCompared(
+                        "who attended an event and who met whom",
+                        "These are working notes. Invitation answers, agreed contacts and sales are compared.")
                 .liveTable(LiveTable.of("encounters", "encounter it", "/encounters/{it.id}")
                         .initiative("it.initiative")
                         .text("name", "it.name")

@@ -3,7 +3,9 @@ package org.hito.firms.network;
 import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
+import org.hito.audit.record.Baseline;
 import org.hito.audit.record.LiveTable;
+import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -20,14 +22,19 @@ class FirmNetworkRecords implements RecordDeclaration {
             """;
 
     private final FirmNetworks networks;
+    private final NetworkComparisons stored;
 
-    FirmNetworkRecords(FirmNetworks networks) {
+    FirmNetworkRecords(FirmNetworks networks, NetworkComparisons stored) {
         this.networks = networks;
+        this.stored = stored;
     }
 
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("network", "business_network")
+                .notCompared(
+                        "who took part in a network event that an earlier version recorded",
+                        "Those entries name the firms only by the names of that day.")
                 .liveTable(LiveTable.of(
                                 "network-activities",
                                 "business_network_event it JOIN business_network n ON n.id = it.network",
@@ -47,6 +54,7 @@ class FirmNetworkRecords implements RecordDeclaration {
                 .readableBy(READERS)
                 .events(
                         "business.network-acted",
+                        NetworkComparisons.CARRIED_OVER,
                         "business.network-founded",
                         "business.network-joined",
                         "business.network-left",
@@ -60,6 +68,9 @@ class FirmNetworkRecords implements RecordDeclaration {
                 .titledBy("name")
                 .linkedBy("network", 130, networks::get)
                 .files(PageFiles.of("/networks/{id}", FILES))
-                .evidence(FILES));
+                .evidence(FILES)
+                .comparedBy(stored::comparisons)
+                .with(new Baseline(NetworkComparisons.KIND, stored::baseline))
+                .shownOn(PageContent.initiative("/initiatives/{id}/networks", NetworkComparisons.KIND)));
     }
 }

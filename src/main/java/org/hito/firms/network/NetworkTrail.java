@@ -14,13 +14,15 @@ import org.springframework.stereotype.Component;
 class NetworkTrail {
 
     private final Trail trail;
+    private final NetworkComparisons stored;
 
-    NetworkTrail(Trail trail) {
+    NetworkTrail(Trail trail, NetworkComparisons stored) {
         this.trail = trail;
+        this.stored = stored;
     }
 
     void founded(FirmNetwork it) {
-        trail.record(about(it, "business.network-founded")
+        trail.record(withMembers(it, "business.network-founded")
                 .with("purpose", it.purpose())
                 .with(
                         "firms",
@@ -32,11 +34,11 @@ class NetworkTrail {
     }
 
     void joined(FirmNetwork it, String firm, String day) {
-        trail.record(about(it, "business.network-joined").with("firm", firm).with("day", day));
+        trail.record(withMembers(it, "business.network-joined").with("firm", firm).with("day", day));
     }
 
     void left(FirmNetwork it, String firm, String day, @Nullable String grounds) {
-        trail.record(about(it, "business.network-left")
+        trail.record(withMembers(it, "business.network-left")
                 .with("firm", firm)
                 .with("day", day)
                 .with("grounds", grounds));
@@ -48,6 +50,10 @@ class NetworkTrail {
                 .with("kind", event.kind().name())
                 .with("words", event.words())
                 .with("firms", event.firms().stream().map(Need.Firm::name).collect(Collectors.joining(", ")))
+                .with(
+                        NetworkComparisons.PRESENT,
+                        event.firms().stream().map(firm -> firm.id().toString()).toList())
+                .with("documents", event.evidence())
                 .with("amount", event.amount())
                 .with("day", event.day().toString())
                 .evidence(evidence));
@@ -57,6 +63,10 @@ class NetworkTrail {
         trail.record(about(it, "business.network-rules-changed")
                 .changed("rules", it.rules().get(0).words(), now.words())
                 .with("day", now.day().toString()));
+    }
+
+    private TrailEntry withMembers(FirmNetwork it, String event) {
+        return about(it, event).with(NetworkComparisons.MEMBERS, stored.members(it.id()));
     }
 
     private static TrailEntry about(FirmNetwork it, String event) {

@@ -72,6 +72,7 @@ class ChargeRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("service", "cluster_service")
+                        .comparedAs("service")
                         .readableBy(READERS)
                         .searchable(Searchable.of("service", "cluster_service it", "it.name", "/services/{it.id}"))
                         .events("actor.service-registered", "actor.service-retired")
@@ -82,6 +83,9 @@ class ChargeRecords implements RecordDeclaration {
                         .titledBy("name")
                         .linkedBy(EntryLinks.idOrSubject("service", "actor.service-"), 90, services::get),
                 RecordType.of("service-override", "service_override")
+                        .notCompared(
+                                "requests for a second free service",
+                                "The vote and the service that was delivered are compared.")
                         .readableBy(READERS)
                         .notSearchable("It has no name; the search finds its service and its decision")
                         .events(

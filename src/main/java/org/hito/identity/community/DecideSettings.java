@@ -115,10 +115,9 @@ public class DecideSettings {
     public void pin(String name) {
         permission().require();
         if (settings.stored(name).isEmpty()) {
-            table.put(
-                    name,
-                    new SettingTable.Decided(
-                            settings.value(setting(name)), people.current().id(), clock.instant()));
+            String value = settings.value(setting(name));
+            table.put(name, new SettingTable.Decided(value, people.current().id(), clock.instant()));
+            trail.record(CommunityRecords.stored(name, value));
         }
     }
 

@@ -14,6 +14,9 @@ class InvitationRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("invitation-list", "spreadsheet_upload")
+                        .notCompared(
+                                "invitations and uploaded lists of people",
+                                "They are temporary. The accounts and their roles are compared.")
                         .parts("invitation")
                         .events("identity.invitation-withdrawn", "identity.person-invited")
                         .address("/invitation-lists/{id}")

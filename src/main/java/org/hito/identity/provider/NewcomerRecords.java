@@ -12,6 +12,9 @@ class NewcomerRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("newcomer", "newcomer")
+                .notCompared(
+                        "people who wait to be let in",
+                        "They have no access. The account that they get is compared.")
                 .events(
                         "identity.account-joined",
                         "identity.account-left",

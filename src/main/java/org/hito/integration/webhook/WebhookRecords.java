@@ -23,6 +23,9 @@ class WebhookRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("webhook", "integration_webhook")
                 .events(CREATED, CHANGED, GONE, DELETED, PAUSED, RESUMED, SECRET_REPLACED, TESTED, REDELIVERED)
+                .notCompared(
+                        "webhooks",
+                        "Their addresses and secrets are confidential, so the log does not hold them in full.")
                 .address("/webhooks/{id}")
                 .titledBy("name"));
     }

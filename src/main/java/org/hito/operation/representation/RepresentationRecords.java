@@ -4,10 +4,15 @@ import static org.hito.audit.record.ReadRule.READERS;
 import static org.hito.audit.record.RetentionClass.DECISIONS;
 
 import java.util.List;
+import java.util.Set;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
 /** Declares what an initiative advocates before public bodies. Each change adds a version. */
@@ -18,9 +23,18 @@ class RepresentationRecords implements RecordDeclaration {
     private static final String LATEST_FILES =
             FILES + " WHERE version = (SELECT max(version) FROM operation_representation WHERE id = r.id)";
 
+    private final TrailedRows rows;
+
+    RepresentationRecords(TrailedRows rows) {
+        this.rows = rows;
+    }
+
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("representation", "operation_representation")
+                .notCompared(
+                        "the mandate, position, meetings, result and earlier versions of an advocacy record",
+                        "The log holds them only as form answers. Topic, forum and outcome are compared.")
                 .readableBy(READERS)
                 .searchable(Searchable.of(
                                 "representation",
@@ -36,8 +50,31 @@ class RepresentationRecords implements RecordDeclaration {
                 .page("/representations/{id}")
                 .listedOn("/initiatives/{id}/representation")
                 .titledBy("topic")
+                .comparedBy(this::comparisons)
                 .files(PageFiles.of("/representations/{id}", LATEST_FILES))
                 .files(PageFiles.of("/representations/{id}/change", LATEST_FILES))
                 .evidence(FILES));
+    }
+
+    /** The latest version, which is the one that pages show first. */
+    private List<Comparison> comparisons() {
+        List<String> fields = List.of("topic", "forum", "outcome", Comparison.AUTHOR);
+        return List.of(new Comparison(
+                        "representation",
+                        Set.of("operation.representation-changed", "operation.representation-recorded"),
+                        List.of("representation"),
+                        fields,
+                        Match.LAST,
+                        rows.of(
+                                "/representations/{id}",
+                                "representation",
+                                """
+                                SELECT initiative, id AS representation, topic, forum, outcome, person AS actor
+                                FROM operation_representation r
+                                WHERE version = (SELECT max(version) FROM operation_representation WHERE id = r.id)
+                                """),
+                        Reading::unlessErased)
+                .since(fields.toArray(String[]::new))
+                .alwaysEntered());
     }
 }

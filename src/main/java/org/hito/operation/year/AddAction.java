@@ -72,8 +72,7 @@ public class AddAction implements FormCommand<Initiative, YearAction> {
             throw new StateMoved("problem.plan-full", RowRule.MAX_ROWS);
         }
         actions.add(year.id(), position, action);
-        trail.record(YearTrail.of(year, "operation.action-added")
-                .with("action", action.name())
+        trail.record(ActionLog.added(year, "operation.action-added", action)
                 .with("owner", action.owner())
                 .with("date", action.end().toString())
                 .with("data", input.data())

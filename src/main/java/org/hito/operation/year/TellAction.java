@@ -121,8 +121,7 @@ public class TellAction
         List<YearAction> plan = actions.of(year.id());
         for (ActionMove move : moves(plan, ActionAccess.in(plan, id), told)) {
             actions.change(move.after());
-            trail.record(YearTrail.of(year, "operation.action-moved")
-                    .with("action", move.after().name())
+            trail.record(ActionLog.changed(year, "operation.action-moved", move.before(), move.after())
                     .changed(
                             "end",
                             move.before().end().toString(),
@@ -147,9 +146,9 @@ public class TellAction
     private void keep(Year year, UUID id, int progress, @Nullable String note, String event) {
         YearAction action = ActionAccess.in(actions.of(year.id()), id);
         start.told(year, action, progress);
-        actions.change(action.progressed(progress, note).begunBy(today.today()));
-        trail.record(YearTrail.of(year, event)
-                .with("action", action.name())
+        YearAction reported = action.progressed(progress, note).begunBy(today.today());
+        actions.change(reported);
+        trail.record(ActionLog.changed(year, event, action, reported)
                 .with("owner", action.owner())
                 .with("progress", String.valueOf(progress))
                 .with("note", note));

@@ -67,11 +67,12 @@ public class WorkYear {
                 .orElse(List.of());
         Map<String, Integer> before =
                 unfinished.stream().collect(Collectors.toMap(YearAction::name, YearAction::progress, Math::max));
-        actions.plan(
-                id,
-                planned.stream()
-                        .map(it -> it.progressed(before.getOrDefault(it.name(), 0), null))
-                        .toList());
+        List<YearAction> plan = planned.stream()
+                .map(it -> it.progressed(before.getOrDefault(it.name(), 0), null))
+                .toList();
+        actions.plan(id, plan);
+        replaced.forEach(it -> trail.record(ActionLog.about(year, ActionLog.REMOVED, it)));
+        plan.forEach(it -> trail.record(ActionLog.added(year, ActionLog.PLANNED, it)));
         events.publishEvent(ActionsContinued.match(replaced.isEmpty() ? unfinished : replaced, planned));
     }
 
@@ -96,7 +97,10 @@ public class WorkYear {
             Progress now = told.get(i);
             if (now.percent() != action.progress() || now.note() != null) {
                 start.told(year, action, now.percent());
-                actions.change(action.progressed(now.percent(), now.note()).begunBy(calendar.today()));
+                YearAction reported = action.progressed(now.percent(), now.note()).begunBy(calendar.today());
+                actions.change(reported);
+                trail.record(ActionLog.changed(year, ActionLog.REPORTED, action, reported)
+                        .with("progress", String.valueOf(now.percent())));
             }
             if (action.ahead() && now.percent() > 0) {
                 begun.add(action.id());

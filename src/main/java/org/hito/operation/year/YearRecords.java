@@ -4,13 +4,17 @@ import static org.hito.audit.Comparison.STATUS;
 import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.record.Baseline;
 import org.hito.audit.record.EntryLinks.Link;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.PublishedEvents;
@@ -18,8 +22,10 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
+import org.hito.audit.record.Summary;
 import org.hito.audit.record.TrailedRows;
 import org.hito.council.item.ReaderScope;
+import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
 
 /** Declares operating years and their actions. */
@@ -29,6 +35,7 @@ public class YearRecords implements RecordDeclaration {
     static final String PERIODS_CHANGED = "operation.year-periods-changed";
     static final String PERIODS = "reportingPeriods";
 
+    private static final Pattern YEAR_PAGE = Pattern.compile("/initiatives/([^/]+)/years/\\d+(/actions/[^/]+)?");
     private static final String YEAR = "year";
     private static final String BEGUN = "operation.year-begun";
     private static final String HELD = "initiative.held";
@@ -39,14 +46,19 @@ public class YearRecords implements RecordDeclaration {
             List.of("goal", "lastOutcome", "councilRemarks", "approvedAt", "closedAt");
 
     private final TrailedRows rows;
+    private final ActionLog actions;
 
-    YearRecords(TrailedRows rows) {
+    YearRecords(TrailedRows rows, ActionLog actions) {
         this.rows = rows;
+        this.actions = actions;
     }
 
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("operation-year", "operation_year")
+                .notCompared(
+                        "the goal of a year in planning, and the order of actions",
+                        "The plan that is submitted to the council is compared.")
                 .liveTable(LiveTable.of(
                                 "annual-plans", "operation_year it", "/initiatives/{it.initiative}/years/{it.year}")
                         .visibleIf(scope -> seesYear(scope, "it.initiative"))
@@ -68,6 +80,10 @@ public class YearRecords implements RecordDeclaration {
                 .parts("operation_action")
                 .readableBy(READERS)
                 .events(
+                        ActionLog.CARRIED_OVER,
+                        ActionLog.PLANNED,
+                        ActionLog.REMOVED,
+                        ActionLog.REPORTED,
                         "operation.action-added",
                         "operation.action-did-not-wait",
                         "operation.action-link-made",
@@ -83,7 +99,18 @@ public class YearRecords implements RecordDeclaration {
                 .with(yearEvents())
                 .processes(READERS, "operating-year")
                 .otherLinks(YearRecords::links)
-                .comparedBy(this::comparisons));
+                .comparedBy(this::comparisons)
+                .comparedBy(actions::comparisons)
+                .with(new Baseline(ActionLog.KIND, actions::baseline))
+                .shownOn(YearRecords::actionsOn));
+    }
+
+    /** The pages of one year and of its actions. */
+    private static Optional<Summary> actionsOn(String page) {
+        Matcher year = YEAR_PAGE.matcher(page);
+        return year.matches()
+                ? Ids.find(year.group(1)).map(it -> new Summary(AuditStream.initiative(it), Set.of(ActionLog.KIND)))
+                : Optional.empty();
     }
 
     private static PublishedEvents yearEvents() {

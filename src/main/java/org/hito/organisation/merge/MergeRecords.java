@@ -15,6 +15,9 @@ class MergeRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("merge", "organisation_alike")
+                .notCompared(
+                        "suggested duplicates of organisations",
+                        "They are computed from the register. Merges are compared.")
                 .parts("organisation_uncompared")
                 .readableBy(READERS)
                 .events("actor.left-out", "actor.merged")

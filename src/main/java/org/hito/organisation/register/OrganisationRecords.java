@@ -47,6 +47,9 @@ class OrganisationRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("organisation", "organisation")
+                        .notCompared(
+                                "the primary initiative of a firm, and former names",
+                                "They only affect counts and the search.")
                         .liveTable(OrganisationLiveTable.of(organisations))
                         .searchable(Searchable.of(
                                         "organisation",
@@ -68,6 +71,10 @@ class OrganisationRecords implements RecordDeclaration {
                         .linkedBy("organisation", 170, organisations::get)
                         .comparedBy(this::comparisons),
                 RecordType.of("actor", "actor")
+                        .comparedAs("organisation")
+                        .notCompared(
+                                "an initiative's description of an actor",
+                                "Its entries hold only the changes. The name and the register are compared.")
                         .readableBy(READERS)
                         .notSearchable("Finder adds actors to the results from ActorSearch")
                         .events("actor.changed", "actor.identified", "actor.renamed")

@@ -12,6 +12,9 @@ class ImportRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("actor-import", "actor_import")
+                .notCompared(
+                        "uploaded lists of organisations",
+                        "They are temporary. The imported organisations are compared.")
                 .events("actor.organisations-imported")
                 .address("/actor-imports/{id}")
                 .titledBy("file_name"));

@@ -24,6 +24,9 @@ class GroupRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("group", "project_group")
+                .notCompared(
+                        "working groups and their members",
+                        "Their entries hold only the changes of members, not the resulting list.")
                 .liveTable(LiveTable.of("working-groups", "project_group it", "/groups/{it.id}")
                         .visibleIf(GroupRecords::seesGroup)
                         .initiative("it.initiative")

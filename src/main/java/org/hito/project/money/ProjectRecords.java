@@ -121,12 +121,14 @@ class ProjectRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("gate", "project_decision")
+                        .comparedAs("gate")
                         .readableBy(READERS)
                         .events("project.gate-decided", "project.gate-passed-on")
                         .with(gateEvents())
                         .processes(READERS, "project-gate")
                         .retainedAs(DECISIONS),
                 RecordType.of("spending", "project_spending")
+                        .comparedAs("spending")
                         .liveTable(ProjectLiveTables.expenses(access))
                         .searchable(Searchable.of(
                                         "expense",

@@ -41,6 +41,7 @@ class ProjectPaperRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("project-sheet", "project_sheet")
+                .comparedAs("dossier")
                 .retainedAs(DECISIONS)
                 .files(
                         PageFiles.onPage(

@@ -12,6 +12,9 @@ class NeighbourRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("neighbour", "publication_neighbour")
+                .notCompared(
+                        "links to other communities",
+                        "They are addresses of public pages elsewhere and decide nothing.")
                 .events("publication.community-named", "publication.community-removed")
                 .address("/communities/{id}")
                 .titledBy("address"));

@@ -44,6 +44,9 @@ class VersionRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("publication", "publication_version")
+                .notCompared(
+                        "public pages that are still being prepared",
+                        "Drafts change freely. Submitted pages and their approval are compared.")
                 .liveTable(LiveTable.of(
                                 "public-pages",
                                 "publication_version it",

@@ -60,6 +60,9 @@ class ResultRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("indicator", "results_indicator")
+                .notCompared(
+                        "values of single firms",
+                        "They are confidential and never logged. The measurement is compared.")
                 .liveTable(MeasurementLiveTable.of())
                 .searchable(Searchable.of("indicator", "results_indicator it", "it.name", "/indicators/{it.id}")
                         .noting("it.unit"))

@@ -9,7 +9,6 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.audit.LoggedReads;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.BadInput;
@@ -30,7 +29,7 @@ import org.springframework.stereotype.Component;
 
 /** Computes a funder's statement from the contributions that the current user may read. */
 @Component
-public class FunderStatements implements LoggedReads {
+public class FunderStatements {
 
     private static final String NOT_FOUND = "problem.actor-not-found";
     private static final int MAX_CONTRIBUTIONS = 500;
@@ -58,11 +57,6 @@ public class FunderStatements implements LoggedReads {
         this.projectList = projectList;
         this.projects = projects;
         this.moments = moments;
-    }
-
-    @Override
-    public List<String> loggedPaths() {
-        return List.of("/actors/*/statement");
     }
 
     public FunderStatement of(String organisation, StatementScope scope) {

@@ -47,6 +47,9 @@ class TaskRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("task", "inbox_task")
+                        .notCompared(
+                                "assignees and planned dates of tasks",
+                                "They are work planning. Who completed a step, and when, is compared.")
                         .liveTable(TaskLiveTable.of(table, names, things, audience, people))
                         .readableBy(READERS)
                         .events("task.claimed", "task.created", "task.given-back", REASSIGNED, FELL_BACK, REMINDED)

@@ -2,8 +2,12 @@ package org.hito.audit.record;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import org.hito.audit.ComparedColumnsTest;
 import org.hito.audit.Comparison;
 import org.hito.audit.record.Aspect.Evidence;
 import org.hito.audit.record.Aspect.OrganisationColumn;
@@ -88,6 +92,45 @@ class DeclarationsTest {
                 .flatExtracting(PageContent::kinds)
                 .isNotEmpty()
                 .isSubsetOf(comparisons.names());
+    }
+
+    @Test
+    void everyRecordTypeWithATableIsComparedOrSaysWhyNot(@Autowired Comparison.Source comparisons) {
+        assertThat(types.all())
+                .filteredOn(it -> it.first(Table.class).isPresent() && !it.isCompared())
+                .filteredOn(it -> it.first(Aspect.NotCompared.class).isEmpty())
+                .extracting(RecordType::name)
+                .as("types that need comparedBy, comparedAs or notCompared")
+                .isEmpty();
+        assertThat(types.all(Aspect.ComparedAs.class))
+                .flatExtracting(Aspect.ComparedAs::kinds)
+                .isNotEmpty()
+                .isSubsetOf(comparisons.names());
+    }
+
+    @Test
+    void aTypeWithATableOfWhichNothingIsComparedSaysWhy() {
+        List<String> leftOut = ComparedColumnsTest.tablesLeftOut();
+        assertThat(types.all())
+                .filteredOn(type -> type.all(Table.class).stream().anyMatch(it -> leftOut.contains(it.name())))
+                .isNotEmpty()
+                .filteredOn(it -> it.first(Aspect.NotCompared.class).isEmpty())
+                .extracting(RecordType::name)
+                .isEmpty();
+    }
+
+    @Test
+    void theManualListsExactlyTheDeclaredExceptions() throws IOException {
+        List<String> listed = Files.readAllLines(Path.of("src/docs/auditing.md")).stream()
+                .dropWhile(it -> !it.equals("| not compared | reason |"))
+                .skip(2)
+                .takeWhile(it -> it.startsWith("|"))
+                .toList();
+        assertThat(listed)
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(types.all(Aspect.NotCompared.class).stream()
+                        .map(it -> "| %s | %s |".formatted(it.what(), it.reason()))
+                        .toList());
     }
 
     @ParameterizedTest

@@ -78,14 +78,14 @@ class MeetingPackTest extends SessionFixture {
     }
 
     @Test
-    void isHiddenFromOutsidersAndLoggedForAuditors() throws Exception {
+    void isHiddenFromOutsidersAndLogged() throws Exception {
         convene(CouncilRule.SIMPLE);
         client.refused(404, council.director(), get(session + "/pack.pdf"), null);
         client.refused(404, council.admin(), get(session + "/pack.pdf"), null);
         UUID auditor = scene.person("auditora", "AUDITOR");
         pack(auditor).close();
 
-        assertThat(jdbc.sql("SELECT count(*) FROM audit_entry e WHERE event = 'audit.read' AND actor = ?")
+        assertThat(jdbc.sql("SELECT count(*) FROM audit_entry e WHERE event = 'audit.exported' AND actor = ?")
                         .param(auditor)
                         .query(Integer.class)
                         .single())

@@ -8,6 +8,8 @@ import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.audit.Forgeries;
+import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.organisation.register.ActorRegister;
@@ -19,6 +21,7 @@ import org.hito.testing.SendsTwice;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -27,6 +30,12 @@ import org.springframework.transaction.support.TransactionTemplate;
 @HitoTest
 @ExtendWith(SendsTwice.class)
 class FirmNetworksTest {
+
+    @Autowired
+    RecordCheck records;
+
+    @Autowired
+    JdbcTemplate jdbc;
 
     @Autowired
     MockMvc mvc;
@@ -123,6 +132,40 @@ class FirmNetworksTest {
 
     private String read(Stage stage, String page) {
         return Answer.of(mvc, 200, get(page).cookie(as.cookie(stage.director())));
+    }
+
+    @Test
+    void aForgedNetworkIsNamed() {
+        Stage stage = scene.registered();
+        String one = firm(stage);
+        String two = firm(stage);
+        String made = send(201, stage, post("/api/initiatives/" + stage.initiative() + "/networks"), founded(one));
+        String path = "/api/networks/" + JsonPath.read(made, "$.id");
+        send(200, stage, post(path + "/join"), member(two, "2026-01-10"));
+        String rules = "\"rulesChanged\":true,\"rules\":\"Decide la mayoría\"";
+        send(200, stage, post(path + "/events"), happened("MEETING", "2026-03-01", rules, one, two));
+        send(200, stage, post(path + "/events"), happened("PURCHASE", "2026-04-01", "\"amount\":8400000", one, two));
+        send(200, stage, post(path + "/leave"), member(two, "2026-05-01"));
+
+        List<String> missed = transaction.execute(status -> Forgeries.missed(
+                        records,
+                        jdbc,
+                        "network",
+                        """
+                        UPDATE business_network SET name = 'Otra'
+                        UPDATE business_network SET purpose = 'Otro'
+                        UPDATE business_network SET founded_on = founded_on - 1
+                        UPDATE business_network_member SET until = NULL
+                        UPDATE business_network_member SET since = since - 1
+                        DELETE FROM business_network_member WHERE until IS NULL
+                        UPDATE business_network_rules SET words = 'Decide una' WHERE version = 1
+                        UPDATE business_network_rules SET version = 9 WHERE version = 1
+                        UPDATE business_network_event SET amount = amount * 10
+                        UPDATE business_network_event SET day = day + 1
+                        UPDATE business_network_event SET evidence = '{other}'
+                        DELETE FROM business_network_presence
+                        """));
+        assertThat(missed).isEmpty();
     }
 
     private String firm(Stage stage) {

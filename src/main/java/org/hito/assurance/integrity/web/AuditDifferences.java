@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.hito.audit.Difference;
 import org.hito.audit.History.Place;
+import org.hito.audit.RecordAlarm;
 import org.hito.audit.RecordCheck;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.audit.record.SummaryCheck;
@@ -118,6 +119,11 @@ public class AuditDifferences {
                                 audits ? it.path() : null))
                         .toList(),
                 things.size() - first.size());
+    }
+
+    /** Both values of an alarm as they were found. Only auditors may read them. */
+    public List<Line> values(RecordAlarm alarm) {
+        return audits() ? words.lines(alarm.differences()) : List.of();
     }
 
     /** Whoever may not see a thing learns nothing of it, neither that it is there nor that it was changed. */

@@ -9,7 +9,6 @@ import org.hito.command.Target;
 import org.hito.council.minutes.CommentOnDraft;
 import org.hito.council.minutes.Minutes;
 import org.hito.council.minutes.MinutesList;
-import org.hito.council.minutes.MinutesReading;
 import org.hito.council.minutes.SentComment;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionRecords;
@@ -36,7 +35,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class DraftPages {
 
     private final MinutesList list;
-    private final MinutesReading reading;
     private final DraftViews views;
     private final Commands commands;
     private final MessageSource messages;
@@ -45,14 +43,12 @@ class DraftPages {
 
     DraftPages(
             MinutesList list,
-            MinutesReading reading,
             DraftViews views,
             Commands commands,
             MessageSource messages,
             AttendanceRows attendance,
             SessionRecords sessions) {
         this.list = list;
-        this.reading = reading;
         this.views = views;
         this.commands = commands;
         this.messages = messages;
@@ -63,7 +59,6 @@ class DraftPages {
     @GetMapping("/draft")
     String draft(@PathVariable String id, Model model) {
         Minutes minutes = list.visible(Ids.of(id));
-        reading.read(minutes.id());
         model.addAttribute("minutes", minutes);
         model.addAttribute("called", title(minutes));
         DraftView draft = views.of(minutes.id());

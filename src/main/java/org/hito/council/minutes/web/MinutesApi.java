@@ -9,7 +9,6 @@ import org.hito.council.minutes.MinutesExtracts;
 import org.hito.council.minutes.MinutesFile;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesPaper;
-import org.hito.council.minutes.MinutesReading;
 import org.hito.council.minutes.MinutesStatus;
 import org.hito.council.minutes.WrittenVotes;
 import org.hito.platform.Ids;
@@ -33,7 +32,6 @@ class MinutesApi {
     private final MinutesViews views;
     private final MinutesPaper paper;
     private final MinutesExtracts extracts;
-    private final MinutesReading reading;
     private final WrittenVotes votes;
 
     MinutesApi(
@@ -41,13 +39,11 @@ class MinutesApi {
             MinutesViews views,
             MinutesPaper paper,
             MinutesExtracts extracts,
-            MinutesReading reading,
             WrittenVotes votes) {
         this.list = list;
         this.views = views;
         this.paper = paper;
         this.extracts = extracts;
-        this.reading = reading;
         this.votes = votes;
     }
 
@@ -85,7 +81,6 @@ class MinutesApi {
     @Operation(summary = "Read a set of minutes")
     MinutesView minutes(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
-        reading.read(minutes.id());
         return views.of(minutes);
     }
 
@@ -95,7 +90,6 @@ class MinutesApi {
             description = "The Spanish text is the official record. Use `Accept-Language: en` for an English copy.")
     ResponseEntity<byte[]> pdf(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
-        reading.read(minutes.id());
         return MinutesDownload.of(paper.file(minutes, MinutesViews.language()));
     }
 
@@ -103,7 +97,6 @@ class MinutesApi {
     @Operation(summary = "Download the voting log that is annexed to minutes")
     ResponseEntity<byte[]> annex(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
-        reading.read(minutes.id());
         return MinutesDownload.of(paper.annex(minutes, MinutesViews.language()));
     }
 
@@ -112,7 +105,6 @@ class MinutesApi {
     @Operation(summary = "Download the parts of signed minutes that concern an initiative")
     ResponseEntity<byte[]> extract(@PathVariable String id, @PathVariable String initiative) {
         MinutesFile file = extracts.read(Ids.of(id), Ids.of(initiative), MinutesViews.language());
-        reading.read(Ids.of(id));
         return MinutesDownload.of(file);
     }
 }

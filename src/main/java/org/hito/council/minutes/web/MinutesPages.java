@@ -9,7 +9,6 @@ import org.hito.council.minutes.MinutesExtracts;
 import org.hito.council.minutes.MinutesFile;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesPaper;
-import org.hito.council.minutes.MinutesReading;
 import org.hito.council.minutes.SentSignature;
 import org.hito.council.minutes.SignMinutes;
 import org.hito.council.minutes.WrittenVotes;
@@ -47,7 +46,6 @@ class MinutesPages {
     private final MinutesViews views;
     private final MinutesPaper paper;
     private final MinutesExtracts extracts;
-    private final MinutesReading reading;
     private final DemoProfile demo;
     private final WrittenVotes votes;
     private final Commands commands;
@@ -60,7 +58,6 @@ class MinutesPages {
             MinutesViews views,
             MinutesPaper paper,
             MinutesExtracts extracts,
-            MinutesReading reading,
             DemoProfile demo,
             WrittenVotes votes,
             DraftDesk draft,
@@ -71,7 +68,6 @@ class MinutesPages {
         this.views = views;
         this.paper = paper;
         this.extracts = extracts;
-        this.reading = reading;
         this.demo = demo;
         this.votes = votes;
         this.draft = draft;
@@ -102,7 +98,6 @@ class MinutesPages {
     @GetMapping("/{id}")
     String minutes(@PathVariable String id, Model model) {
         Minutes minutes = list.visible(Ids.of(id));
-        reading.read(minutes.id());
         MinutesView view = views.of(minutes);
         model.addAttribute("minutes", view);
         if (view.may("sign")) {
@@ -120,14 +115,12 @@ class MinutesPages {
     @GetMapping(value = "/{id}/pdf", produces = "application/pdf")
     ResponseEntity<byte[]> pdf(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
-        reading.read(minutes.id());
         return MinutesDownload.of(paper.file(minutes, MinutesViews.language()));
     }
 
     @GetMapping(value = "/{id}/annex.pdf", produces = "application/pdf")
     ResponseEntity<byte[]> annex(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
-        reading.read(minutes.id());
         return MinutesDownload.of(paper.annex(minutes, MinutesViews.language()));
     }
 
@@ -135,7 +128,6 @@ class MinutesPages {
     @GetMapping(value = "/{id}/extracts/{initiative}", produces = "application/pdf")
     ResponseEntity<byte[]> extract(@PathVariable String id, @PathVariable String initiative) {
         MinutesFile file = extracts.read(Ids.of(id), Ids.of(initiative), MinutesViews.language());
-        reading.read(Ids.of(id));
         return MinutesDownload.of(file);
     }
 

@@ -2,7 +2,6 @@ package org.hito.dashboard.goal.web;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.audit.LoggedReads;
 import org.hito.command.Commands;
 import org.hito.command.None;
 import org.hito.dashboard.goal.GoalProgress;
@@ -23,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 
 /** Shows regional goals and their progress. */
 @Controller
-class GoalPages implements LoggedReads {
+class GoalPages {
 
     /** A page covers this many initiatives, so that it stays fast with any number of them. */
     private static final int INITIATIVES = 25;
@@ -40,11 +39,6 @@ class GoalPages implements LoggedReads {
         this.frames = frames;
         this.team = team;
         this.commands = commands;
-    }
-
-    @Override
-    public List<String> loggedPaths() {
-        return List.of("/goals/**", "/goal-links/*");
     }
 
     @GetMapping("/goals")

@@ -5,7 +5,6 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.audit.LoggedReads;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
 import org.hito.dashboard.search.Finder;
@@ -19,7 +18,7 @@ import org.springframework.web.bind.annotation.ResponseBody;
 
 /** Search over everything that the reader sees. */
 @Controller
-class SearchPage implements LoggedReads {
+class SearchPage {
 
     @Schema(name = "FoundInitiative")
     record InitiativeJson(UUID id, String reference, String name) {}
@@ -48,11 +47,6 @@ class SearchPage implements LoggedReads {
 
     SearchPage(GlobalSearch search) {
         this.search = search;
-    }
-
-    @Override
-    public List<String> loggedPaths() {
-        return List.of("/search");
     }
 
     @GetMapping("/search")

@@ -85,8 +85,6 @@ class TableApi {
         var page = reader.page(tables.get(name), only, after, PageLimit.of(limit));
         if (after == null || after.isEmpty()) {
             log.exported(loggedPath(request, only), "json");
-        } else {
-            log.read(loggedPath(request, only));
         }
         return new LiveTableRows(page.items(), page.next());
     }

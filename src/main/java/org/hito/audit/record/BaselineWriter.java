@@ -1,0 +1,70 @@
+package org.hito.audit.record;
+
+import java.util.List;
+import java.util.Set;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** Runs each {@link Baseline} that the audit log does not name yet. */
+@Component
+class BaselineWriter implements SmartLifecycle {
+
+    private boolean running;
+
+    private final RecordTypes types;
+    private final RecordedBaselines recorded;
+    private final Trail trail;
+    private final JdbcClient jdbc;
+    private final TransactionTemplate transaction;
+
+    BaselineWriter(RecordTypes types, RecordedBaselines recorded, Trail trail, JdbcClient jdbc, TransactionTemplate transaction) {
+        this.types = types;
+        this.recorded = recorded;
+        this.trail = trail;
+        this.jdbc = jdbc;
+        this.transaction = transaction;
+    }
+
+    /** Before pages are served. */
+    @Override
+    public int getPhase() {
+        return 0;
+    }
+
+    @Override
+    public void start() {
+        running = true;
+        transaction.executeWithoutResult(status -> write());
+    }
+
+    private void write() {
+        // several instances may start at once
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext(?))")
+                .param(RecordedBaselines.EVENT)
+                .query(row -> {});
+        Set<String> done = recorded.names();
+        List<Baseline> missing = types.all(Baseline.class).stream()
+                .filter(it -> !done.contains(it.name()))
+                .toList();
+        if (!missing.isEmpty()) {
+            missing.forEach(it -> it.entries().get().forEach(trail::record));
+            trail.record(TrailEntry.of(AuditStream.SYSTEM, RecordedBaselines.EVENT)
+                    .with("baselines", missing.stream().map(Baseline::name).sorted().toList()));
+        }
+    }
+
+    @Override
+    public void stop() {
+        running = false;
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+}

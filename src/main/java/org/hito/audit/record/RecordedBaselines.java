@@ -1,0 +1,31 @@
+package org.hito.audit.record;
+
+import java.util.Set;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Reads from the audit log which {@link Baseline baselines} have run. A table could be edited to run one again. */
+@Component
+public class RecordedBaselines {
+
+    static final String EVENT = "audit.baseline-recorded";
+
+    private final JdbcClient jdbc;
+
+    RecordedBaselines(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    /** Their names. A backup from before an upgrade lacks the newer ones, and so does an earlier day that is being read. */
+    public Set<String> names() {
+        return jdbc.sql(
+                        """
+                        SELECT jsonb_array_elements_text(d -> 'baselines')
+                        FROM audit_entry e JOIN audit_value v USING (stream, seq) CROSS JOIN LATERAL audit_readable(v.data) d
+                        WHERE e.stream = 'system' AND e.event = ? AND jsonb_typeof(d -> 'baselines') = 'array'
+                        """)
+                .param(EVENT)
+                .query(String.class)
+                .set();
+    }
+}

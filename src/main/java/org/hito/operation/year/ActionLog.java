@@ -1,0 +1,139 @@
+package org.hito.operation.year;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Match;
+import org.hito.audit.Comparison.Reading;
+import org.hito.audit.TrailEntry;
+import org.hito.audit.record.RecordedBaselines;
+import org.hito.audit.record.TrailedRows;
+import org.hito.operation.plan.YearAction;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Adds the stored values of a plan's actions to audit entries, and compares the table with them. An entry about progress or dates has
+ * only the values that it changes, so that it cannot make a forged value look right.
+ */
+@Component
+class ActionLog {
+
+    static final String KIND = "plan-action";
+    static final String PLANNED = "operation.action-planned";
+    static final String REMOVED = "operation.action-removed";
+    static final String REPORTED = "operation.action-reported";
+    static final String CARRIED_OVER = "operation.action-carried-over";
+
+    private static final String ID = "planAction";
+    private static final Set<String> EVENTS = Set.of(
+            PLANNED,
+            REMOVED,
+            REPORTED,
+            CARRIED_OVER,
+            "operation.action-added",
+            "operation.action-moved",
+            "operation.action-told",
+            "operation.action-told-by-owner");
+
+    /** @param column an SQL expression on the action {@code a} */
+    private record Field(String name, String column, Function<YearAction, @Nullable Object> value) {}
+
+    private static final List<Field> FIELDS = List.of(
+            new Field("actionName", "a.name", YearAction::name),
+            new Field("actionAxis", "a.axis", it -> it.axis().name()),
+            new Field("actionDeliverable", "a.deliverable", YearAction::deliverable),
+            new Field("actionOwner", "a.owner", YearAction::owner),
+            new Field("actionStart", "a.starts_on", it -> it.start().toString()),
+            new Field("actionEnd", "a.ends_on", it -> it.end().toString()),
+            new Field("actionWaits", "a.waits", YearAction::waits),
+            new Field("actionWaitsFor", "array_to_string(a.waits_for, ', ')", it -> it.waitsFor().stream()
+                    .map(UUID::toString)
+                    .collect(Collectors.joining(", "))),
+            new Field("actionCost", "a.money", YearAction::money),
+            new Field("actionIndicator", "a.indicator", YearAction::indicator),
+            new Field("actionBaseline", "a.baseline", YearAction::baseline),
+            new Field("actionProgress", "a.progress", YearAction::progress),
+            new Field("actionStatus", "a.status", it -> it.status().name()),
+            new Field("actionNote", "a.note", YearAction::note));
+
+    private static final String YEAR = "actionYear";
+    private static final List<String> COMPARED =
+            Stream.concat(Stream.of(YEAR), FIELDS.stream().map(Field::name)).toList();
+    private static final String QUERY =
+            """
+            SELECT y.initiative, a.id AS "planAction", y.year AS "actionYear", %s
+            FROM operation_action a JOIN operation_year y ON y.id = a.year
+            """
+                    .formatted(FIELDS.stream()
+                            .map(it -> it.column() + " AS \"" + it.name() + "\"")
+                            .collect(Collectors.joining(", ")));
+
+    private final TrailedRows rows;
+    private final RecordedBaselines baselines;
+
+    ActionLog(TrailedRows rows, RecordedBaselines baselines) {
+        this.rows = rows;
+        this.baselines = baselines;
+    }
+
+    /** The entry for an action that is added to a plan, with all its values. */
+    static TrailEntry added(Year year, String event, YearAction action) {
+        TrailEntry entry = about(year, event, action).with(YEAR, year.number());
+        for (Field field : FIELDS) {
+            entry = entry.with(field.name(), field.value().apply(action));
+        }
+        return entry;
+    }
+
+    /** The entry for a change, with the values that differ. */
+    static TrailEntry changed(Year year, String event, YearAction before, YearAction after) {
+        TrailEntry entry = about(year, event, after);
+        for (Field field : FIELDS) {
+            Object value = field.value().apply(after);
+            if (!Objects.equals(value, field.value().apply(before))) {
+                entry = entry.with(field.name(), value);
+            }
+        }
+        return entry;
+    }
+
+    static TrailEntry about(Year year, String event, YearAction action) {
+        return YearTrail.of(year, event).with("action", action.name()).with(ID, action.id().toString());
+    }
+
+    /** Earlier releases logged neither the id of an action nor all changes of its progress. */
+    List<TrailEntry> baseline() {
+        return stored().all().stream().map(ActionLog::carriedOver).toList();
+    }
+
+    private static TrailEntry carriedOver(Comparison.Row row) {
+        Map<String, @Nullable Object> data = new LinkedHashMap<>(row.values());
+        data.remove("initiative");
+        data.put("action", data.get("actionName"));
+        data.put("year", String.valueOf(data.get(YEAR)));
+        return new TrailEntry(row.stream(), CARRIED_OVER, data, null, Map.of());
+    }
+
+    /** Before the baseline, an action without an entry is no difference. */
+    List<Comparison> comparisons() {
+        Comparison actions = new Comparison(KIND, EVENTS, List.of(ID), COMPARED, Match.LAST, stored(), ActionLog::read)
+                .since(COMPARED.toArray(String[]::new));
+        return List.of(baselines.names().contains(KIND) ? actions.alwaysEntered() : actions);
+    }
+
+    private Comparison.Rows stored() {
+        return rows.of("/initiatives/{id}/years", "initiative", QUERY);
+    }
+
+    private static @Nullable Object read(String event, @Nullable Object value) {
+        return event.equals(REMOVED) ? Comparison.NOTHING : Reading.unlessErased(event, value);
+    }
+}

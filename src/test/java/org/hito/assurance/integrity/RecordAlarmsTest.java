@@ -1,0 +1,155 @@
+package org.hito.assurance.integrity;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.audit.RecordAlarm;
+import org.hito.audit.RecordAlarms;
+import org.hito.audit.RecordCheck;
+import org.hito.audit.Trail;
+import org.hito.audit.record.Baseline;
+import org.hito.audit.record.RecordTypes;
+import org.hito.creation.phase.CreationScene;
+import org.hito.identity.community.DecideSettings;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.test.web.servlet.MockMvc;
+
+/** A forged record leaves an alarm that outlasts the forgery, and data from before an upgrade raises none. */
+@HitoTest
+class RecordAlarmsTest {
+
+    private static final String SETTING = "community-setting";
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    RecordCheck records;
+
+    @Autowired
+    RecordAlarms alarms;
+
+    @Autowired
+    RecordTypes types;
+
+    @Autowired
+    DecideSettings settings;
+
+    @Autowired
+    Trail trail;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    private UUID auditor;
+    private UUID admin;
+
+    @BeforeEach
+    void people() {
+        auditor = scene.person("auditor", "AUDITOR");
+        admin = scene.person("admin", "ADMINISTRATOR");
+    }
+
+    @Test
+    void aRecordThatIsPutBackKeepsItsAlarmWithBothValues() {
+        UUID initiative = scene.registered().initiative();
+        String page = "/initiatives/" + initiative;
+        String name = jdbc.queryForObject("SELECT name FROM initiative WHERE id = ?", String.class, initiative);
+
+        for (int forgery = 1; forgery <= 2; forgery++) {
+            jdbc.update("UPDATE initiative SET name = 'Nombre falso' WHERE id = ?", initiative);
+            page(auditor, page);
+            records.compare();
+            assertThat(alarmsOf(initiative)).hasSize(forgery).first().matches(RecordAlarm::isOpen);
+            assertThat(api("/api/audit/alarms?state=STANDING")).contains("RECORD_DIFFERS", initiative.toString());
+
+            jdbc.update("UPDATE initiative SET name = ? WHERE id = ?", name, initiative);
+            page(auditor, page);
+            assertThat(alarmsOf(initiative)).hasSize(forgery).noneMatch(RecordAlarm::isOpen);
+        }
+
+        assertThat(api("/api/audit/alarms?state=STANDING")).doesNotContain(initiative.toString());
+        assertThat(api("/api/audit/alarms")).contains("RECORD_DIFFERS", initiative.toString());
+        assertThat(api("/api/audit/search?words=falso")).contains(RecordAlarms.FOUND);
+        assertThat(page(auditor, "/audit/system")).contains("Hito encontró un registro");
+        assertThat(page(admin, "/audit/alarms")).contains(name).doesNotContain("Nombre falso");
+        assertThat(page(auditor, "/")).contains("se encontró «Nombre falso»");
+        Answer.of(mvc, 204, post("/api/audit/alarms/put-away").with(as.person(auditor)));
+        assertThat(page(auditor, "/")).doesNotContain("Nombre falso");
+        assertThat(page(auditor, "/audit/alarms")).contains("se encontró «Nombre falso»");
+    }
+
+    @Test
+    void aForgedSettingIsNamedWhetherItWasInsertedChangedOrDeleted() {
+        String name = "ACTIVATE_WITHOUT_VOTE";
+        String insert = "INSERT INTO community_setting (name, value, changed_at) VALUES (?, ?, now())";
+        jdbc.update(insert, name, "true");
+        assertThat(forgedSettings()).containsExactly(name);
+        assertThat(page(auditor, "/")).contains("Ajuste de la comunidad");
+        jdbc.update("DELETE FROM community_setting WHERE name = ?", name);
+        assertThat(forgedSettings()).isEmpty();
+        assertThat(alarms.all()).anyMatch(it -> it.kind().equals(SETTING) && !it.isOpen());
+
+        scene.as(admin, () -> scene.inTransaction(() -> {
+            settings.pin(name);
+            return name;
+        }));
+        assertThat(forgedSettings()).isEmpty();
+        String value = jdbc.queryForObject("SELECT value FROM community_setting WHERE name = ?", String.class, name);
+        jdbc.update("UPDATE community_setting SET value = 'true' || value WHERE name = ?", name);
+        assertThat(forgedSettings()).containsExactly(name);
+        jdbc.update("DELETE FROM community_setting WHERE name = ?", name);
+        assertThat(forgedSettings()).containsExactly(name);
+        jdbc.update(insert, name, value);
+        assertThat(forgedSettings()).isEmpty();
+    }
+
+    @Test
+    void aSettingThatAnUpgradeStoredIsLoggedByItsBaseline() {
+        jdbc.update("INSERT INTO community_setting (name, value, changed_at) VALUES ('REGION', 'Bello', now())");
+        assertThat(forgedSettings()).as("the baseline has run at the start").containsExactly("REGION");
+
+        scene.inTransaction(() -> {
+            types.all(Baseline.class).forEach(it -> it.entries().get().forEach(trail::record));
+            return true;
+        });
+
+        assertThat(forgedSettings()).isEmpty();
+    }
+
+    private List<String> forgedSettings() {
+        return records.compare().stream()
+                .filter(it -> it.kind().equals(SETTING))
+                .map(it -> it.ids().get("communitySetting"))
+                .toList();
+    }
+
+    private List<RecordAlarm> alarmsOf(UUID initiative) {
+        return alarms.all().stream()
+                .filter(it -> it.stream().endsWith(initiative.toString()))
+                .toList();
+    }
+
+    private String api(String path) {
+        return Answer.of(mvc, 200, get(path).with(as.person(auditor)));
+    }
+
+    private String page(UUID reader, String path) {
+        return Answer.of(mvc, 200, get(path).with(as.visitor(reader)));
+    }
+}
