@@ -16,6 +16,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.SearchWords;
 import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
@@ -162,12 +163,14 @@ public class DecisionRegister {
     }
 
     private Decision known(UUID round) {
-        return ofReader(" AND r.id = :round")
-                .param("round", round)
-                .query(DecisionRows.ROW)
-                .optional()
+        return ReadOnce.read(new One(round), () -> ofReader(" AND r.id = :round")
+                        .param("round", round)
+                        .query(DecisionRows.ROW)
+                        .optional())
                 .orElseThrow(() -> new NotFound("problem.decision-not-found"));
     }
+
+    private record One(UUID round) {}
 
     /** Those of these rounds that the acting person sees, in any order. */
     public List<Decision> all(Collection<UUID> rounds) {

@@ -55,6 +55,8 @@ public class Projects implements ProjectNames {
 
     private record In(UUID initiative) {}
 
+    private record RunningIn(UUID initiative) {}
+
     public List<Project> all(Collection<UUID> ids) {
         // long lists are not kept for the rest of the request
         return ids.size() == 1 ? ReadOnce.all(ids, One::new, Project::id, whole::all) : whole.all(ids);
@@ -84,7 +86,7 @@ public class Projects implements ProjectNames {
 
     /** Those of an initiative that have not ended, in the order in which they are locked. */
     public List<UUID> running(UUID initiative) {
-        return repository.running(initiative);
+        return ReadOnce.read(new RunningIn(initiative), () -> repository.running(initiative));
     }
 
     /** The same of those that a working group carries. */
