@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.audit.HistoryEntry;
 import org.hito.dashboard.EntryReading.Line;
-import org.hito.document.Documents;
+import org.hito.document.ReadDocument;
 import org.hito.form.FormDocument;
 import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
@@ -39,7 +39,7 @@ class CorrectionReading {
     private final FormEntries entries;
     private final DeployedForms forms;
     private final FormTextSource texts;
-    private final Documents documents;
+    private final ReadDocument documents;
     private final MessageSource messages;
     private final EntryLabels labels;
     private final JsonMapper json;
@@ -48,7 +48,7 @@ class CorrectionReading {
             FormEntries entries,
             DeployedForms forms,
             FormTextSource texts,
-            Documents documents,
+            ReadDocument documents,
             MessageSource messages,
             EntryLabels labels,
             JsonMapper json) {

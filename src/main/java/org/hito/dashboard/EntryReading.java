@@ -20,7 +20,7 @@ import org.hito.audit.EraseValues;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
 import org.hito.document.DocumentView;
-import org.hito.document.Documents;
+import org.hito.document.ReadDocument;
 import org.hito.form.FormDocument;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
@@ -91,7 +91,7 @@ public class EntryReading {
     private final FormEntries entries;
     private final DeployedForms forms;
     private final FormTextSource texts;
-    private final Documents documents;
+    private final ReadDocument documents;
     private final TrailNames names;
     private final EntryLabels labels;
     private final ValueWords values;
@@ -104,7 +104,7 @@ public class EntryReading {
             FormEntries entries,
             DeployedForms forms,
             FormTextSource texts,
-            Documents documents,
+            ReadDocument documents,
             TrailNames names,
             EntryLabels labels,
             ValueWords values,

@@ -22,7 +22,7 @@ import org.hito.council.round.ClosedPapers;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
-import org.hito.firms.service.ChargeList;
+import org.hito.document.SubmittedFiles;
 import org.hito.identity.People;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -48,25 +48,16 @@ class HistorySight {
     private static final Set<String> DRAFT =
             Set.of("data", "facts", "before", "after", "findings", "inputs", "document", "mediaType", "size");
     private static final Set<String> FILE = Set.of("name", "document", "mediaType", "size");
-    private static final Set<String> PROJECT = Set.of(
-            "data",
-            "inputs",
-            "flags",
-            "flagReasons",
-            "deliverables",
-            "results",
-            "partners",
-            "answers",
-            "unmet",
-            "grounds",
-            "concept",
-            "payee",
-            "contractNumber",
-            "invoiceNumber",
-            "budgetLine",
-            "amount",
-            "left",
-            "evidence");
+
+    /** All that a council reads in an entry about a project that was submitted to it: the stage, the totals and its conditions. */
+    private static final Set<String> STAGE_AND_TOTALS = Set.of(
+            "project", "name", "reference", "kind", "stage", "gate", "decision", "decidedAt", "decidedBy", "gateRule",
+            "gateDecider", "score", "until", "heldUntil", "endedAt", "sentBack", "total", "released", "item", "sha256",
+            "condition", "text", "keeper");
+
+    /** What was entered in a task of a project. */
+    private static final Set<String> ANSWERS = Set.of(
+            "data", "before", "after", "inputs", "flags", "flagReasons", "answers", "unmet", "grounds", "evidence");
     private static final Set<String> TASK_OF_PROJECT = Set.of(
             "data",
             "inputs",
@@ -102,7 +93,7 @@ class HistorySight {
     private final RoundAccess roundAccess;
     private final ProjectAccess projects;
     private final People people;
-    private final ChargeList charges;
+    private final SubmittedFiles files;
     private final RecordTypes types;
 
     HistorySight(
@@ -112,7 +103,7 @@ class HistorySight {
             RoundAccess roundAccess,
             ProjectAccess projects,
             People people,
-            ChargeList charges,
+            SubmittedFiles files,
             RecordTypes types) {
         this.history = history;
         this.access = access;
@@ -120,7 +111,7 @@ class HistorySight {
         this.roundAccess = roundAccess;
         this.projects = projects;
         this.people = people;
-        this.charges = charges;
+        this.files = files;
         this.types = types;
     }
 
@@ -132,7 +123,7 @@ class HistorySight {
      * @param open rounds that still take ballots
      * @param projects that were put before a body of the reader
      * @param recusedFrom whether the reader is recused from an item
-     * @param receipts ids of the files that prove payments by firms
+     * @param submittedFiles ids of the files in submitted dossiers
      * @param rules gives the read rule of an entry
      */
     record Glance(
@@ -143,7 +134,7 @@ class HistorySight {
             Set<String> open,
             Set<String> projects,
             Predicate<UUID> recusedFrom,
-            Supplier<Set<String>> receipts,
+            Supplier<Set<String>> submittedFiles,
             Function<HistoryEntry, ReadRule> rules) {
 
         static Glance ofAuditor(UUID reader) {
@@ -204,17 +195,21 @@ class HistorySight {
             }
             if (sight == Sight.BODY && isWorkOnProject(entry, data)) {
                 // what is before the council is read on the sheet that was frozen for it
-                return without(entry, data, PROJECT);
+                return without(entry, data, entry.event().startsWith("task.") ? ANSWERS : allBut(STAGE_AND_TOTALS, data), Map.of());
             }
             boolean draft = sight == Sight.BODY
-                    && (entry.seq() > submitted || closed.cover(entry.at()) || isReceipt(entry, data));
+                    && (entry.seq() > submitted || closed.cover(entry.at()) || isUnsubmittedFile(entry, data));
             return draft ? without(entry, data, drafted(entry.event())) : entry;
         }
 
-        /** The name of a receipt often says who paid. */
-        private boolean isReceipt(HistoryEntry entry, Map<String, @Nullable Object> data) {
+        /** The name of a file often says who paid, or who was paid. */
+        private boolean isUnsubmittedFile(HistoryEntry entry, Map<String, @Nullable Object> data) {
             return entry.event().startsWith("document.")
-                    && receipts.get().contains(String.valueOf(data.get("document")));
+                    && !submittedFiles.get().contains(String.valueOf(data.get("document")));
+        }
+
+        private static Set<String> allBut(Set<String> shown, Map<String, @Nullable Object> data) {
+            return data.keySet().stream().filter(it -> !shown.contains(it)).collect(Collectors.toSet());
         }
 
         private static Set<String> drafted(String event) {
@@ -288,7 +283,7 @@ class HistorySight {
                 open,
                 shown,
                 this::isRecusedFrom,
-                receipts(initiative.id()),
+                submittedFiles(initiative.id()),
                 types::readRule);
     }
 
@@ -324,7 +319,7 @@ class HistorySight {
                                 open,
                                 shown,
                                 this::isRecusedFrom,
-                                receipts(id),
+                                submittedFiles(id),
                                 types::readRule)));
     }
 
@@ -333,8 +328,8 @@ class HistorySight {
     }
 
     /** Loaded only when a council member reads an entry about a file. */
-    private Supplier<Set<String>> receipts(UUID initiative) {
-        return SingletonSupplier.of(() -> charges.receipts(initiative));
+    private Supplier<Set<String>> submittedFiles(UUID initiative) {
+        return SingletonSupplier.of(() -> files.ids(initiative));
     }
 
     /** For somebody who works on a project without being in the team: no confidential entries, and no opinions of advisers. */

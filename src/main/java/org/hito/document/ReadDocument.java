@@ -2,9 +2,11 @@ package org.hito.document;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.database.StoredBytes;
@@ -23,6 +25,7 @@ public class ReadDocument {
     private final ObjectProvider<ReadGrant> grants;
     private final SealedFiles sealed;
     private final JdbcClient jdbc;
+    private final TeamAccess team;
 
     ReadDocument(
             Documents documents,
@@ -30,13 +33,14 @@ public class ReadDocument {
             ObjectProvider<DocumentReadRule> rules,
             ObjectProvider<ReadGrant> grants,
             SealedFiles sealed,
-            JdbcClient jdbc) {
+            JdbcClient jdbc, TeamAccess team) {
         this.documents = documents;
         this.access = access;
         this.rules = rules;
         this.grants = grants;
         this.sealed = sealed;
         this.jdbc = jdbc;
+        this.team = team;
     }
 
     /** The document, if the acting person may read it. */
@@ -45,6 +49,11 @@ public class ReadDocument {
         DocumentView document = documents.find(id).orElseThrow(() -> new NotFound("problem.document-not-found"));
         requireRead(document);
         return document;
+    }
+
+    /** The document, if it exists and the current user may read it. Its name follows the rule of its content. */
+    public Optional<DocumentView> find(String id) {
+        return documents.find(id).filter(it -> team.readsConfidential(it.initiative()) || mayRead(it));
     }
 
     public boolean mayRead(DocumentView document) {

@@ -309,7 +309,7 @@ class AccessMatrixTest {
                                 "SELECT min(organisation::text) FROM contribution WHERE project IS NULL AND initiative = '"
                                         + voting + "'")
                         + "/statement?initiative=" + voting,
-                List.of(404, 200, 200, 200, 200, 200, 200, 200, 404));
+                List.of(404, 200, 200, 200, 200, 404, 404, 404, 404));
         table.put("/api/initiatives/" + voting + "/status", List.of(404, 200, 200, 200, 200, 200, 200, 200, 404));
         table.put(
                 "/api/forms/record-contribution?initiative=" + voting,

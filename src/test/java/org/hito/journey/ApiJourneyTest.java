@@ -67,6 +67,11 @@ class ApiJourneyTest {
                                 + years(id).get(0).path("year").asInt())
                 .must(200)
                 .body();
+        JsonNode forCouncil = client.get("chair", "/api/initiatives/" + id + "/years/" + last.path("year").asInt())
+                .must(200)
+                .body();
+        assertThat(forCouncil.at("/end/farewell")).isEqualTo(last.at("/end/farewell"));
+        assertThat(forCouncil.at("/end/matters")).isEmpty();
         assertThat(last.at("/end/matters").valueStream())
                 .isNotEmpty()
                 .allSatisfy(it -> assertThat(it.path("keeper").asString()).isNotBlank());

@@ -92,8 +92,8 @@ class DeadlinesTest extends ProjectJourney {
         assertThat(texts(items("director", pending + "&due=MONTH"), "url")).containsExactly(pledge);
         assertThat(items("director", pending + "&due=WEEK")).isEmpty();
         assertThat(items("auditor", pending)).isEmpty();
-        assertThat(texts(calendar("council1"), "path")).contains(pledge);
-        assertThat(texts(calendar("advisor9"), "path")).doesNotContain(pledge);
+        assertThat(texts(calendar("auditor"), "path")).contains(pledge);
+        assertThat(texts(calendar("council1"), "path")).doesNotContain(pledge);
 
         post("/api" + pledge + "/receipts", half);
         assertThat(items("director", pending)).isEmpty();

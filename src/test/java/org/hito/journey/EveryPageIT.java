@@ -24,12 +24,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Crawls the demonstration once, and checks what was recorded. Every role requests every GET route and follows the links that it is
@@ -101,7 +104,12 @@ class EveryPageIT {
         marked.create();
         routes = new ReadablePaths(mappings, types, jdbc, client, RECORDS_OF_A_KIND, Map.of()).byRoute();
         confidential = new ConfidentialText(
-                jdbc, markedInitiative, new ReadablePaths(mappings, types, jdbc, client, 1, marked.ids).all());
+                jdbc,
+                markedInitiative,
+                marked.ids.get("projects"),
+                new ReadablePaths(mappings, types, jdbc, client, 1, marked.ids).all(),
+                asOf,
+                clock.instant());
         repeated = new RepeatedStatements(jdbc);
         past = new CommandsInThePast(commands, asOf, clock.instant());
         USERS.forEach(user -> crawlers.put(user, new Crawler(port, as, user, this::check)));
@@ -118,7 +126,7 @@ class EveryPageIT {
         Crawler crawler = crawlers.get(user);
         int turn = USERS.indexOf(user);
         if (ConfidentialText.OUTSIDERS.contains(user)) {
-            confidential.crawl(crawler);
+            confidential.crawl(user, crawler);
         }
         if (user.equals("auditor") && Depth.isThorough()) {
             coverage.requestAll(crawler);
@@ -236,6 +244,28 @@ class EveryPageIT {
     @ValueSource(strings = {"council1", "advisor1"})
     void councilAndAdvisersFindNoConfidentialText(String user) {
         assertThat(confidential.marksByPath(user)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"advisor1, 0", "council1, 1"})
+    void whoeverWasConsultedOnAProjectReadsItsSheetStageAndTotals(String user, int index) {
+        Crawler reader = crawlers.get(user);
+        String path = "/api/projects/" + marked.ids.get("projects").get(index);
+        JsonNode seen = JsonMapper.shared().readTree(reader.get(path).text());
+        JsonNode whole = JsonMapper.shared().readTree(crawlers.get("director").get(path).text());
+
+        for (String field : List.of("stage", "gate", "status", "budget", "summary", "objective")) {
+            assertThat(seen.required(field)).as(field).isEqualTo(whole.required(field));
+        }
+        assertThat(seen.at("/budget/spent").asLong()).isPositive();
+        assertThat(seen.path("contributions")).isEmpty();
+        assertThat(reader.visit(path + "/sheets/1")).isEqualTo(200);
+        assertThat(reader.visit(path + "/spendings")).isEqualTo(403);
+        assertThat(reader.visit(path + "/report.pdf")).isEqualTo(403);
+        assertThat(reader.statuses()).anySatisfy((asked, status) -> {
+            assertThat(asked).startsWith(path + "?at=");
+            assertThat(status).isEqualTo(200);
+        });
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -14,12 +15,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Creates one confidential record of each kind as the director, each with a mark of its own in its text fields. */
+/** Creates one confidential record of each kind as the director, with marks in its texts, file names and amounts. */
 final class MarkedRecords {
 
     static final String MARK = "zqxmarca";
 
-    private static final Clock CLOCK = Clock.system(ZoneId.of("America/Bogota"));
+    /** Marked amounts are this plus a number below 100. A total of two of them is not marked. */
+    private static final int AMOUNT = 7_654_300;
+
+    static final Clock CLOCK = Clock.system(ZoneId.of("America/Bogota"));
 
     /** The marks that were stored. */
     final Set<String> marks = new TreeSet<>();
@@ -31,6 +35,7 @@ final class MarkedRecords {
     private final JdbcTemplate jdbc;
     private final String initiative;
     private final String path;
+    private int amounts;
 
     MarkedRecords(ApiClient client, JdbcTemplate jdbc, String initiative) {
         this.client = client;
@@ -52,6 +57,7 @@ final class MarkedRecords {
         encounter();
         charge();
         contact();
+        new MarkedProjects(this, client, jdbc, initiative).create();
     }
 
     private void encounter() {
@@ -92,13 +98,7 @@ final class MarkedRecords {
         keep("services", service);
         keep("service-deliveries", id);
         String charge = "/api/charges/" + id;
-        String receipt = keep(
-                "documents",
-                client.upload("director", initiative, mark("receipt") + ".pdf", ApiClient.PDF)
-                        .must(201)
-                        .body()
-                        .path("id")
-                        .asString());
+        String receipt = keep("documents", file("receipt"));
         submit("record-payment", id, charge + "/payments", Map.of("amount", 100, "evidence", List.of(receipt)));
         submit("correct-charge", id, charge + "/correction", Map.of("amount", 800), "grounds");
         submit("write-off-charge", id, charge + "/write-off", Map.of(), "grounds");
@@ -122,7 +122,7 @@ final class MarkedRecords {
     }
 
     /** @param about the record that the form belongs to, or null for the initiative */
-    private String submit(String form, String about, String to, Map<String, Object> answers, String... marked) {
+    String submit(String form, String about, String to, Map<String, Object> answers, String... marked) {
         Map<String, JsonNode> told = new HashMap<>();
         answers.forEach((key, value) -> told.put(key, JsonMapper.shared().valueToTree(value)));
         Stream.of(marked).forEach(key -> told.put(key, JsonMapper.shared().valueToTree(mark(form + key))));
@@ -136,10 +136,26 @@ final class MarkedRecords {
         return answer.must(answer.status() == 200 ? 200 : 201).body().path("id").asString();
     }
 
-    private String mark(String kind) {
-        String mark = MARK + kind.replace("-", "");
+    String mark(String kind) {
+        String mark = MARK + kind.replace("-", "").toLowerCase(Locale.ROOT);
         marks.add(mark);
         return mark;
+    }
+
+    /** A new amount, which nobody outside the team may find. */
+    int amount() {
+        int amount = AMOUNT + ++amounts;
+        marks.add(String.valueOf(amount));
+        return amount;
+    }
+
+    /** Uploads a file with a marked name and returns its id. */
+    String file(String kind) {
+        return client.upload("director", initiative, mark(kind) + ".pdf", ApiClient.PDF)
+                .must(201)
+                .body()
+                .path("id")
+                .asString();
     }
 
     private String keep(String kind, String id) {

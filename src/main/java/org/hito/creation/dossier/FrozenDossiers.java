@@ -4,6 +4,7 @@ import java.sql.Timestamp;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.hito.initiative.Phase;
 import org.hito.platform.ReadOnce;
@@ -52,6 +53,19 @@ public class FrozenDossiers {
     }
 
     private record SubmittedBy(UUID initiative) {}
+
+    /** All ids in the submitted dossiers of an initiative, which include those of their files. */
+    Set<String> ids(UUID initiative) {
+        return jdbc.sql(
+                        """
+                        SELECT DISTINCT found[1]
+                        FROM creation_dossier d, regexp_matches(d.content, '[0-9a-f]{8}-[0-9a-f-]{27}', 'g') AS found
+                        WHERE d.initiative = ?
+                        """)
+                .param(initiative)
+                .query(String.class)
+                .set();
+    }
 
     /** Whether a document stands in something that was submitted. */
     boolean names(UUID initiative, UUID document) {

@@ -1,15 +1,18 @@
 package org.hito.creation.dossier;
 
+import java.util.Set;
+import java.util.UUID;
 import org.hito.council.condition.ConditionEvidence;
 import org.hito.document.DocumentReadRule;
 import org.hito.document.DocumentView;
+import org.hito.document.SubmittedFiles;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.platform.NotFound;
 import org.springframework.stereotype.Component;
 
 /** Councils read the evidence of what was submitted to them, that of their conditions included; drafts of the team do not exist for them. */
 @Component
-class SubmittedEvidence implements DocumentReadRule {
+class SubmittedEvidence implements DocumentReadRule, SubmittedFiles {
 
     private final FrozenDossiers dossiers;
     private final ConditionEvidence conditions;
@@ -24,6 +27,11 @@ class SubmittedEvidence implements DocumentReadRule {
         if (sight.submittedOnly() && !submitted(document, sight)) {
             throw new NotFound("problem.document-not-found");
         }
+    }
+
+    @Override
+    public Set<String> ids(UUID initiative) {
+        return dossiers.ids(initiative);
     }
 
     private boolean submitted(DocumentView document, Sight sight) {

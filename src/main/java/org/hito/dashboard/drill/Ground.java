@@ -21,6 +21,7 @@ import org.hito.project.register.Project;
  * @param projects that have not ended, those that the reader sees
  * @param actions of the running year that are not done
  * @param votes that are open, those that the reader sees
+ * @param readsWork whether the reader is in the team or an auditor; others get no contributions
  */
 record Ground(
         Initiative initiative,
@@ -30,7 +31,13 @@ record Ground(
         List<Project> projects,
         List<Round> votes,
         List<RegisteredActor> actors,
-        List<OwnedAction> actions) {
+        List<OwnedAction> actions,
+        boolean readsWork) {
+
+    /** The projects whose current partners the reader may know. */
+    List<Project> projectsAtWork() {
+        return readsWork ? projects : List.of();
+    }
 
     /** Nobody votes on an initiative that they direct. */
     Set<UUID> directors() {

@@ -15,9 +15,10 @@ import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
 import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.Initiative;
+import org.hito.initiative.TeamAccess;
 import org.hito.initiative.YearTold;
 import org.hito.organisation.funding.Contribution;
-import org.hito.organisation.funding.Contributions;
+import org.hito.organisation.funding.ContributionList;
 import org.hito.organisation.funding.ProjectsFunded;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.FormerNames;
@@ -35,24 +36,25 @@ class ReadGround {
     private final FirmsOfCluster firms;
     private final FormerNames formerNames;
     private final ActorRegister actors;
-    private final Contributions contributions;
+    private final ContributionList contributions;
     private final ProjectsFunded funded;
     private final Projects projects;
     private final ProjectList projectList;
     private final RoundList rounds;
     private final YearTold year;
+    private final TeamAccess team;
 
     ReadGround(
             Bodies bodies,
             FirmsOfCluster firms,
             FormerNames formerNames,
             ActorRegister actors,
-            Contributions contributions,
+            ContributionList contributions,
             ProjectsFunded funded,
             Projects projects,
             ProjectList projectList,
             RoundList rounds,
-            YearTold year) {
+            YearTold year, TeamAccess team) {
         this.bodies = bodies;
         this.firms = firms;
         this.formerNames = formerNames;
@@ -63,6 +65,7 @@ class ReadGround {
         this.projectList = projectList;
         this.rounds = rounds;
         this.year = year;
+        this.team = team;
     }
 
     Ground of(Initiative initiative) {
@@ -82,7 +85,8 @@ class ReadGround {
                 projects.all(running.stream().filter(seen::contains).toList()),
                 votes(id),
                 actors.of(id),
-                year.toDo(id));
+                year.toDo(id),
+                team.readsConfidential(id));
     }
 
     private Map<Body, List<Seat>> seats(Initiative initiative) {

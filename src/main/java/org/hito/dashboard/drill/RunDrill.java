@@ -94,7 +94,7 @@ public class RunDrill {
                 .forEach(it -> known.putIfAbsent(spellings.key(it), it.institution()));
         Stream.of(
                         ground.expected().stream().map(Contribution::contributor),
-                        ground.projects().stream()
+                        ground.projectsAtWork().stream()
                                 .flatMap(it -> it.partners().stream())
                                 .map(it -> it.name()),
                         ground.actors().stream()
@@ -126,7 +126,7 @@ public class RunDrill {
                 money(ground, lost),
                 matters.of(ground, left, it -> spellings.key(it).equals(key)),
                 votes.of(ground.votes(), it -> spellings.key(it).equals(key)),
-                ground.projects().stream()
+                ground.projectsAtWork().stream()
                         .flatMap(project -> project.partners().stream()
                                 .filter(it -> spellings.key(it.name()).equals(key))
                                 .map(it -> new LostPart(project.id(), project.name(), it.part())))
@@ -189,7 +189,6 @@ public class RunDrill {
     private static List<LostMoney> money(Ground ground, List<Contribution> lost) {
         Map<UUID, String> names = ground.projects().stream().collect(Collectors.toMap(Project::id, Project::name));
         return lost.stream()
-                .filter(it -> it.project() == null || names.containsKey(it.project()))
                 .map(it -> new LostMoney(
                         it.id(),
                         it.project(),

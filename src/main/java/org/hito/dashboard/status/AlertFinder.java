@@ -110,7 +110,7 @@ final class AlertFinder {
         addIfPast(
                 Signal.PLEDGE_OVERDUE,
                 pledge.due(),
-                pledge.project() == null ? ReadRule.INITIATIVE : ReadRule.ofProject(pledge.project()),
+                ReadRule.TEAM,
                 "/contributions/" + pledge.id(),
                 pledge.contributor(),
                 pledge.outstanding(),
@@ -134,14 +134,13 @@ final class AlertFinder {
 
     private void checkProject(RunningProject project) {
         String url = "/projects/" + project.id();
-        ReadRule rule = ReadRule.ofProject(project.id());
         if (project.held() || project.stopped()) {
-            add(Signal.FUNDS_FROZEN, 0, rule, url, project.name());
+            add(Signal.FUNDS_FROZEN, 0, ReadRule.ofProject(project.id()), url, project.name());
         }
         if (project.held()) {
             return;
         }
-        addIfPast(Signal.DELIVERABLE_OVERDUE, project.deliverableDue(), rule, url, project.name());
+        addIfPast(Signal.DELIVERABLE_OVERDUE, project.deliverableDue(), ReadRule.TEAM, url, project.name());
         for (OverdueTask task : facts.tasks()) {
             // during execution, tasks take their due date from the deliverable that was reported above
             if (project.id().equals(task.project()) && !task.due().equals(project.deliverableDue())) {
@@ -149,7 +148,7 @@ final class AlertFinder {
                 addIfPast(
                         gate ? Signal.GATE_OVERDUE : Signal.PROJECT_TASK_OVERDUE,
                         task.due(),
-                        ReadRule.TASK,
+                        ReadRule.TEAM,
                         url,
                         project.name());
             }

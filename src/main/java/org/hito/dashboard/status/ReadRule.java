@@ -11,12 +11,12 @@ record ReadRule(Kind kind, @Nullable UUID project) {
         INITIATIVE,
         YEAR,
         PROJECT,
-        TASK
+        TEAM
     }
 
     static final ReadRule INITIATIVE = new ReadRule(Kind.INITIATIVE, null);
     static final ReadRule YEAR = new ReadRule(Kind.YEAR, null);
-    static final ReadRule TASK = new ReadRule(Kind.TASK, null);
+    static final ReadRule TEAM = new ReadRule(Kind.TEAM, null);
 
     static ReadRule ofProject(UUID project) {
         return new ReadRule(Kind.PROJECT, project);
@@ -27,7 +27,7 @@ record ReadRule(Kind kind, @Nullable UUID project) {
         return switch (kind) {
             case INITIATIVE -> true;
             case YEAR -> sight != Sight.BODY;
-            case PROJECT, TASK -> !sight.submittedOnly();
+            case PROJECT, TEAM -> !sight.submittedOnly();
         };
     }
 }

@@ -105,11 +105,6 @@ public class ChargeList implements ServiceIncome, SubjectLoader<Charge> {
         return table.sums(new ChargeTable.Filter(initiative, false, null, Set.of()));
     }
 
-    /** Ids of the files that prove payments in an initiative. */
-    public Set<String> receipts(UUID initiative) {
-        return payments.receipts(initiative);
-    }
-
     @Override
     public Charge find(Target target) {
         return get(target.id(NOT_FOUND));

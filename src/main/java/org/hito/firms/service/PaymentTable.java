@@ -2,7 +2,6 @@ package org.hito.firms.service;
 
 import java.sql.Timestamp;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -25,17 +24,6 @@ class PaymentTable {
                 .param(delivery)
                 .query(ROW)
                 .list();
-    }
-
-    Set<String> receipts(UUID initiative) {
-        return jdbc.sql(
-                        """
-                        SELECT unnest(p.evidence) FROM service_payment p JOIN service_delivery d ON d.id = p.delivery
-                          JOIN cluster_service s ON s.id = d.service WHERE s.initiative = ?
-                        """)
-                .param(initiative)
-                .query(String.class)
-                .set();
     }
 
     void add(Payment it) {

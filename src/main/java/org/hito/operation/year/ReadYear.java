@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.hito.initiative.TeamAccess;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
 import org.hito.results.comparison.CompareFirms;
@@ -26,6 +27,7 @@ public class ReadYear {
     private final ComparisonWords words;
     private final CommunityCalendar calendar;
     private final Clock clock;
+    private final TeamAccess team;
 
     ReadYear(
             YearActions actions,
@@ -34,7 +36,7 @@ public class ReadYear {
             CompareFirms compare,
             ComparisonWords words,
             CommunityCalendar calendar,
-            Clock clock) {
+            Clock clock, TeamAccess team) {
         this.actions = actions;
         this.entries = entries;
         this.designs = designs;
@@ -42,6 +44,7 @@ public class ReadYear {
         this.words = words;
         this.calendar = calendar;
         this.clock = clock;
+        this.team = team;
     }
 
     public YearView of(Year year) {
@@ -58,7 +61,7 @@ public class ReadYear {
                 report == null ? null : report.path("summary").asString(),
                 designed(year),
                 evaluation == null ? null : compared(year),
-                end(told));
+                end(year, told));
     }
 
     /** How each factor was rated in a year, in their order; none where nobody did. */
@@ -66,7 +69,8 @@ public class ReadYear {
         return factors(newest(entries.about(year.id().toString()), "review-factors"));
     }
 
-    private YearView.@Nullable End end(List<FormEntry> told) {
+    /** The open matters name debts of firms and unsubmitted projects, so only the team and auditors get them. */
+    private YearView.@Nullable End end(Year year, List<FormEntry> told) {
         return told.stream()
                 .filter(it -> it.form().equals("close-in-order"))
                 .findFirst()
@@ -74,6 +78,7 @@ public class ReadYear {
                         calendar.dayOf(it.at()),
                         it.data().path("farewell").asString(""),
                         Stream.of("money", "matters")
+                                .filter(list -> team.readsConfidential(year.initiative()))
                                 .flatMap(list -> it.data().path(list).valueStream())
                                 .map(row -> new YearView.SettledMatter(
                                         row.path("matter").asString(""),

@@ -12,7 +12,10 @@ import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The contributions that the acting person sees, those to projects included that are seen, the newest first, filtered and paged by key. */
+/**
+ * The contributions that the current user may read, newest first. Only the team and auditors do: a pledge with its due date and
+ * receipts shows who is in debt.
+ */
 @Component
 public class ContributionList implements SubjectLoader<Contribution> {
 
@@ -38,18 +41,22 @@ public class ContributionList implements SubjectLoader<Contribution> {
         this.past = past;
     }
 
-    /** The contribution, if the acting person sees its initiative, and its project if it has one. */
+    /** The contribution, if the acting person is in the team of its initiative, or an auditor. */
     public Contribution seen(UUID id) {
         return past.there("contribution", id, () -> known(id));
     }
 
     private Contribution known(UUID id) {
         Contribution contribution = table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
-        access.mustSee(contribution.initiative(), NOT_FOUND);
-        if (!projects.sees(contribution)) {
+        if (!access.readsConfidential(contribution.initiative())) {
             throw new NotFound(NOT_FOUND);
         }
         return contribution;
+    }
+
+    /** Those of an initiative and its projects that were not withdrawn, by contributor. */
+    public List<Contribution> of(UUID initiative) {
+        return access.readsConfidential(initiative) ? table.of(initiative) : List.of();
     }
 
     public PageOf<Contribution> page(Filter filter, @Nullable String after, int limit) {
@@ -57,7 +64,6 @@ public class ContributionList implements SubjectLoader<Contribution> {
         List<Contribution> rows = table.page(
                 new ContributionTable.Filter(
                         filter.initiative(),
-                        projects.seen(table.projects(filter.initiative(), filter.organisation())),
                         filter.project(),
                         filter.organisation(),
                         filter.source(),

@@ -6,6 +6,7 @@ import static org.hito.audit.Comparison.Match.EACH;
 import static org.hito.audit.Comparison.Match.LAST;
 import static org.hito.audit.Comparison.STATUS;
 import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.ReadRule.TEAM;
 import static org.hito.audit.record.RetentionClass.MONEY;
 
 import java.util.List;
@@ -72,7 +73,7 @@ class ContributionRecords implements RecordDeclaration {
                                 .matching("it.purpose", Searchable.ORGANISATION)
                                 .noting("o.name"))
                         .parts("contribution_movement", "resource_plan")
-                        .readableBy(READERS)
+                        .readableBy(TEAM)
                         .events(
                                 "actor.contribution-changed",
                                 "actor.contribution-dropped",

@@ -11,7 +11,6 @@ import java.util.UUID;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
-import org.hito.platform.database.Among;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -28,14 +27,9 @@ class ContributionTable {
             FROM contribution_now
             """;
 
-    /**
-     * What is looked for; nulls leave a side open.
-     *
-     * @param projects those that are seen; what is for others is left out
-     */
+    /** What is looked for; nulls leave a side open. */
     record Filter(
             @Nullable UUID initiative,
-            Collection<UUID> projects,
             @Nullable UUID project,
             @Nullable UUID organisation,
             @Nullable ContributionSource source,
@@ -99,22 +93,10 @@ class ContributionTable {
                 .list();
     }
 
-    /** The projects that contributions are for; nulls leave a side open. */
-    List<UUID> projects(@Nullable UUID initiative, @Nullable UUID organisation) {
-        return jdbc.sql("SELECT DISTINCT project FROM contribution WHERE project IS NOT NULL"
-                        + (initiative == null ? "" : " AND initiative = :initiative")
-                        + (organisation == null ? "" : " AND organisation = :organisation"))
-                .param("initiative", initiative)
-                .param("organisation", organisation)
-                .query(UUID.class)
-                .list();
-    }
-
-    /** Of initiatives that the acting person sees, the newest first, a page and one row more; withdrawn ones only where they are asked for. */
+    /** Of initiatives that the current user works in or audits, the newest first, a page and one row more; withdrawn ones only where they are asked for. */
     List<Contribution> page(Filter filter, @Nullable Instant before, @Nullable UUID beforeId, int rows) {
         String which = " WHERE (SELECT " + InitiativeAccess.SEEN + " FROM initiative_view i WHERE i.id = initiative)"
                 + (filter.initiative() == null ? "" : " AND initiative = :initiative")
-                + " AND (project IS NULL OR " + Among.ids("project", "projects") + ")"
                 + (filter.project() == null ? "" : " AND project = :project")
                 + (filter.organisation() == null ? "" : " AND organisation = :organisation")
                 + (filter.source() == null ? "" : " AND source = :source")
@@ -122,13 +104,12 @@ class ContributionTable {
                 + (before == null ? "" : " AND (promised_at, id) < (:before, :beforeId)")
                 + " ORDER BY promised_at DESC, id DESC LIMIT :rows";
         // how far each has come is reckoned of those that are shown, unless it is what they are chosen by
-        var query = access.bind(jdbc.sql(
+        var query = access.bindAtWork(jdbc.sql(
                         filter.status() == null
                                 ? SELECT + " WHERE id IN (SELECT id FROM contribution" + which
                                         + ") ORDER BY promised_at DESC, id DESC"
                                 : SELECT + which))
                 .param("initiative", filter.initiative())
-                .param("projects", filter.projects().toArray(UUID[]::new))
                 .param("project", filter.project())
                 .param("organisation", filter.organisation())
                 .param("source", name(filter.source()))

@@ -2,10 +2,8 @@ package org.hito.organisation.funding;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.Permission;
 
@@ -22,9 +20,6 @@ public interface FundedProjects {
     Map<UUID, String> open(UUID initiative);
 
     boolean knows(UUID project);
-
-    /** Of these, the ones that the acting person sees. */
-    Set<UUID> seen(Collection<UUID> projects);
 
     /** Holds it until the transaction ends. */
     void lock(UUID project);

@@ -14,13 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param plan null until phase III has told what is needed
  * @param coverage null where nothing is known to be needed
  * @param sources by currency and source, those that give something
- * @param contributions those that stand, to projects that are seen included
+ * @param operatingSources the same without project funds
+ * @param contributions those that were not withdrawn, including those to projects
  * @param late of these, the longest overdue first
  */
 public record Funding(
         @Nullable ResourcePlan plan,
         @Nullable Coverage coverage,
         List<BySource> sources,
+        List<BySource> operatingSources,
         List<Contribution> contributions,
         List<Contribution> late,
         List<CurrencyTotals> totals) {
@@ -34,25 +36,15 @@ public record Funding(
                 plan,
                 plan == null ? null : Coverage.of(plan, contributions),
                 bySource(contributions, ended),
+                bySource(contributions.stream().filter(it -> it.project() == null).toList(), Set.of()),
                 contributions,
                 summary.overdue(),
                 summary.totals());
     }
 
-    /** Like {@link #sources}, without project funds. */
-    public List<BySource> operatingSources() {
-        return bySource(among(contributions, Set.of()), Set.of());
-    }
-
-    /** The same sums, and of the contributions to projects those to these projects. */
-    Funding listing(Set<UUID> seen) {
-        return new Funding(plan, coverage, sources, among(contributions, seen), among(late, seen), totals);
-    }
-
-    private static List<Contribution> among(List<Contribution> all, Set<UUID> projects) {
-        return all.stream()
-                .filter(it -> it.project() == null || projects.contains(it.project()))
-                .toList();
+    /** The same totals without any single contribution. */
+    Funding totalsOnly() {
+        return new Funding(plan, coverage, sources, operatingSources, List.of(), List.of(), totals);
     }
 
     private static List<BySource> bySource(List<Contribution> contributions, Set<UUID> ended) {

@@ -2,10 +2,11 @@ package org.hito.organisation.funding;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
-/** Looks at the funding of an initiative, for whoever sees it: sums tell all, lists what is for projects that the reader sees. */
+/** The funding of an initiative. Everybody who sees it gets the totals, and its team and auditors the single contributions. */
 @Component
 public class FundingOfInitiative {
 
@@ -13,18 +14,20 @@ public class FundingOfInitiative {
     private final ResourcePlans plans;
     private final ProjectsFunded projects;
     private final CommunityCalendar calendar;
+    private final TeamAccess team;
 
     FundingOfInitiative(
-            Contributions contributions, ResourcePlans plans, ProjectsFunded projects, CommunityCalendar calendar) {
+            Contributions contributions, ResourcePlans plans, ProjectsFunded projects, CommunityCalendar calendar, TeamAccess team) {
         this.contributions = contributions;
         this.plans = plans;
         this.projects = projects;
         this.calendar = calendar;
+        this.team = team;
     }
 
     public Funding of(UUID initiative) {
         List<Contribution> all = contributions.of(initiative);
-        return Funding.of(plans.of(initiative).orElse(null), all, projects.ended(all), calendar.today())
-                .listing(projects.seenOf(all));
+        Funding funding = Funding.of(plans.of(initiative).orElse(null), all, projects.ended(all), calendar.today());
+        return team.readsConfidential(initiative) ? funding : funding.totalsOnly();
     }
 }

@@ -4,7 +4,7 @@ import org.hito.initiative.InitiativeProjects;
 import org.hito.workflow.deadline.DeadlineSource;
 import org.springframework.stereotype.Component;
 
-/** Pledges that have a due date and have not been received in full. Pledges to a project are listed only for the team and auditors. */
+/** Pledges that have a due date and have not been received in full. They are listed only for the team and auditors. */
 @Component
 class PledgeDeadlines implements DeadlineSource {
 
@@ -33,8 +33,7 @@ class PledgeDeadlines implements DeadlineSource {
 
     @Override
     public String readers() {
-        return READERS + " AND (" + TEAM_AND_AUDITORS
-                + " OR (SELECT c.project IS NULL FROM contribution c WHERE c.id = d.id))";
+        return TEAM_AND_AUDITORS;
     }
 
     @Override

@@ -39,22 +39,6 @@ public class ProjectsFunded {
         return names;
     }
 
-    /** Of these, the ones that the acting person sees. */
-    Set<UUID> seen(Collection<UUID> among) {
-        return projects.stream().flatMap(it -> it.seen(among).stream()).collect(Collectors.toSet());
-    }
-
-    /** The projects that these are for, as far as the acting person sees them. */
-    public Set<UUID> seenOf(Collection<Contribution> all) {
-        return seen(
-                all.stream().map(Contribution::project).filter(Objects::nonNull).collect(Collectors.toSet()));
-    }
-
-    /** Whether the acting person sees what a contribution is for. */
-    public boolean sees(Contribution it) {
-        return it.project() == null || !seen(Set.of(it.project())).isEmpty();
-    }
-
     /** What those are called that something can still be promised to. */
     public Map<UUID, String> open(UUID initiative) {
         Map<UUID, String> names = new HashMap<>();

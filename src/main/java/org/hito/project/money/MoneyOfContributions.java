@@ -2,12 +2,10 @@ package org.hito.project.money;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.organisation.funding.Contribution;
 import org.hito.organisation.funding.Contributions;
@@ -21,7 +19,6 @@ import org.hito.platform.StateMoved;
 import org.hito.project.assessment.Assessments;
 import org.hito.project.register.Gate;
 import org.hito.project.register.Project;
-import org.hito.project.register.ProjectList;
 import org.hito.project.register.ProjectRepository;
 import org.hito.project.register.Projects;
 import org.springframework.stereotype.Component;
@@ -35,7 +32,6 @@ class MoneyOfContributions implements FundedProjects {
     private final Contributions contributions;
     private final Assessments assessments;
     private final ReleasedMoney money;
-    private final ProjectList list;
     private final CommunityCalendar calendar;
     private final NoMoneyToFirms noMoneyToFirms;
 
@@ -45,7 +41,6 @@ class MoneyOfContributions implements FundedProjects {
             Contributions contributions,
             Assessments assessments,
             ReleasedMoney money,
-            ProjectList list,
             CommunityCalendar calendar,
             NoMoneyToFirms noMoneyToFirms) {
         this.projects = projects;
@@ -53,7 +48,6 @@ class MoneyOfContributions implements FundedProjects {
         this.contributions = contributions;
         this.assessments = assessments;
         this.money = money;
-        this.list = list;
         this.calendar = calendar;
         this.noMoneyToFirms = noMoneyToFirms;
     }
@@ -110,11 +104,6 @@ class MoneyOfContributions implements FundedProjects {
     @Override
     public Optional<LocalDate> fundedSince(UUID project) {
         return projects.get(project).budget().since().map(calendar::dayOf);
-    }
-
-    @Override
-    public Set<UUID> seen(Collection<UUID> among) {
-        return list.seen(among);
     }
 
     @Override

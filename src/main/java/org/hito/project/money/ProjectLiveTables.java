@@ -1,11 +1,10 @@
 package org.hito.project.money;
 
 import org.hito.audit.record.LiveTable;
-import org.hito.audit.record.SearchScope;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectList;
 
-/** The live tables of projects and money. Contributions are declared here, because their read rule depends on their project. */
+/** The live tables of projects and money. */
 final class ProjectLiveTables {
 
     private static final String BUDGET_CURRENCY = "'" + ProjectFunding.CURRENCY + "'";
@@ -36,7 +35,7 @@ final class ProjectLiveTables {
                 .time("endedAt", "it.ended_at");
     }
 
-    static LiveTable contributions(ProjectAccess access) {
+    static LiveTable contributions() {
         return LiveTable.of(
                         "contributions",
                         "contribution_now it LEFT JOIN project pr ON pr.id = it.project",
@@ -47,7 +46,6 @@ final class ProjectLiveTables {
                         concat(it.evidence, (SELECT string_agg(m.evidence::text, '') FROM contribution_movement_view m
                                              WHERE m.contribution = it.id AND NOT m.undone))
                         """)
-                .visibleIf(scope -> seesContribution(scope, access, "it"))
                 .initiative("it.initiative")
                 .reference("project", "it.project", "pr.name")
                 .reference("organisation", "it.organisation", "it.contributor")
@@ -68,7 +66,7 @@ final class ProjectLiveTables {
                 .time("pledgedAt", "it.promised_at");
     }
 
-    static LiveTable receipts(ProjectAccess access) {
+    static LiveTable receipts() {
         return LiveTable.of(
                         "receipts",
                         """
@@ -78,7 +76,6 @@ final class ProjectLiveTables {
                         "/contributions/{c.id}")
                 .where("it.kind = 'RECEIVED' AND NOT it.undone")
                 .files("it.evidence")
-                .visibleIf(scope -> seesContribution(scope, access, "c"))
                 .initiative("c.initiative")
                 .reference("project", "c.project", "pr.name")
                 .reference("contribution", "c.id", "c.purpose")
@@ -111,8 +108,10 @@ final class ProjectLiveTables {
                         "{coalesce('/projects/' || it.project, '/contributions/' || c.id)}")
                 .where(
                         "it.counts AND (it.project IS NOT NULL OR (SELECT 1 FROM project_spending s WHERE s.id = it.id) IS NULL)")
-                .visibleIf(scope -> "CASE WHEN it.project IS NULL THEN %s ELSE %s END"
-                        .formatted(seesContribution(scope, access, "c"), access.searchCondition(scope, "it.project")))
+                .visibleIf(scope -> "(%s OR it.project IS NOT NULL AND %s)"
+                        .formatted(
+                                scope.worksIn("coalesce(pr.initiative, c.initiative)"),
+                                access.inGroupCondition(scope, "pr.working_group")))
                 .files("it.evidence")
                 .initiative("coalesce(pr.initiative, c.initiative)")
                 .reference("project", "pr.id", "pr.name")
@@ -129,10 +128,5 @@ final class ProjectLiveTables {
                 .text("contractNumber", "it.contract_number")
                 .text("invoiceNumber", "it.invoice_number")
                 .text("budgetLine", "it.budget_line");
-    }
-
-    private static String seesContribution(SearchScope scope, ProjectAccess access, String alias) {
-        return "%s AND (%s.project IS NULL OR %s)"
-                .formatted(scope.sees(alias + ".initiative"), alias, access.searchCondition(scope, alias + ".project"));
     }
 }

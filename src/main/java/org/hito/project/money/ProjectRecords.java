@@ -8,6 +8,7 @@ import static org.hito.audit.Comparison.Match.LAST;
 import static org.hito.audit.Comparison.Match.SOME;
 import static org.hito.audit.Comparison.UNTOLD;
 import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.ReadRule.TEAM;
 import static org.hito.audit.record.RetentionClass.DECISIONS;
 import static org.hito.audit.record.RetentionClass.MONEY;
 
@@ -129,6 +130,8 @@ class ProjectRecords implements RecordDeclaration {
                         .retainedAs(DECISIONS),
                 RecordType.of("spending", "project_spending")
                         .comparedAs("spending")
+                        .liveTable(ProjectLiveTables.contributions())
+                        .liveTable(ProjectLiveTables.receipts())
                         .liveTable(ProjectLiveTables.expenses(access))
                         .searchable(Searchable.of(
                                         "expense",
@@ -142,12 +145,8 @@ class ProjectRecords implements RecordDeclaration {
                                 .dated("it.spent_on")
                                 .visibleIf(scope -> scope.worksIn("p.initiative")))
                         .parts("project_contribution")
-                        .readableBy(READERS)
-                        .events(
-                                "project.money-freed",
-                                "project.money-spent",
-                                "project.money-stopped",
-                                "project.spending-refused")
+                        .readableBy(TEAM)
+                        .events("project.money-spent", "project.spending-refused")
                         .with(expenseEvents())
                         .retainedAs(MONEY)
                         .files(
@@ -158,8 +157,6 @@ class ProjectRecords implements RecordDeclaration {
                                 """)),
                 RecordType.of("project", "project")
                         .liveTable(ProjectLiveTables.projects(access))
-                        .liveTable(ProjectLiveTables.contributions(access))
-                        .liveTable(ProjectLiveTables.receipts(access))
                         .readableBy(READERS)
                         .searchable(Searchable.of("project", "project it", "it.name", "/projects/{it.id}")
                                 .matching("it.name || ' ' || it.reference")
@@ -174,14 +171,15 @@ class ProjectRecords implements RecordDeclaration {
                                         "/contributions/{it.id}")
                                 .matching("it.purpose", Searchable.ORGANISATION)
                                 .noting("o.name")
-                                .visibleIf(scope -> scope.sees("it.initiative") + " AND "
-                                        + access.searchCondition(scope, "it.project")))
+                                .visibleIf(scope -> scope.worksIn("it.initiative")))
                         .events(
                                 "project.before-council",
                                 "project.ended-with-initiative",
                                 "project.formulated",
                                 "project.handed-over",
                                 "project.idea-revised",
+                                "project.money-freed",
+                                "project.money-stopped",
                                 "project.progress-reported",
                                 "project.proposed",
                                 "project.put-off",

@@ -11,6 +11,7 @@ import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.form.FormData;
 import org.hito.form.FormOutcome;
+import org.hito.organisation.funding.Contribution;
 import org.hito.organisation.funding.Contributions;
 import org.hito.project.money.Spendings;
 import org.hito.project.register.Project;
@@ -59,22 +60,39 @@ class ProjectFiles {
     }
 
     private Map<String, String> uses(Project project) {
-        Map<String, String> uses = new LinkedHashMap<>();
-        entries.about(project.id().toString()).forEach(it -> submitted(it, uses));
+        Map<String, String> uses = ofFormsAndPledges(project);
         spendings.all(project.id()).forEach(it -> it.evidence()
                 .forEach(file -> uses.putIfAbsent(file, words.text("project.document.spent", it.concept()))));
-        contributions.ofProject(project.id()).forEach(given -> {
-            String use = words.text("project.document.given", given.contributor());
-            given.evidence().forEach(file -> uses.putIfAbsent(file, use));
-            contributions.movements(given.id()).forEach(it -> it.evidence()
-                    .forEach(file -> uses.putIfAbsent(file, use)));
-        });
+        contributions.ofProject(project.id()).forEach(given -> contributions
+                .movements(given.id())
+                .forEach(it -> it.evidence().forEach(file -> uses.putIfAbsent(file, use(given)))));
         return uses;
+    }
+
+    private Map<String, String> ofFormsAndPledges(Project project) {
+        Map<String, String> uses = new LinkedHashMap<>();
+        entries.about(project.id().toString()).forEach(it -> submitted(it, uses));
+        contributions
+                .ofProject(project.id())
+                .forEach(given -> given.evidence().forEach(file -> uses.putIfAbsent(file, use(given))));
+        return uses;
+    }
+
+    private String use(Contribution given) {
+        return words.text("project.document.given", given.contributor());
     }
 
     /** In the order in which they were first shown. */
     List<Used> of(Project project) {
-        Map<String, String> uses = uses(project);
+        return stored(project, uses(project));
+    }
+
+    /** Without the invoices and receipts of single movements, which councils and advisers do not read. */
+    List<Used> withoutMovements(Project project) {
+        return stored(project, ofFormsAndPledges(project));
+    }
+
+    private List<Used> stored(Project project, Map<String, String> uses) {
         Map<String, DocumentView> known = new LinkedHashMap<>();
         documents
                 .views(project.initiative(), uses.keySet())

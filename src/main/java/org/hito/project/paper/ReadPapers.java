@@ -6,19 +6,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.initiative.InitiativeAccess;
-import org.hito.platform.CurrentActor;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectSheet;
-import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.ProjectStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -28,34 +24,25 @@ import org.springframework.transaction.annotation.Transactional;
 public class ReadPapers {
 
     private final ProjectAccess access;
-    private final InitiativeAccess bodies;
     private final ProjectFiles files;
-    private final ProjectSheets sheets;
     private final SheetContent content;
     private final Documents documents;
     private final People people;
     private final ProjectWords words;
-    private final CurrentActor currentActor;
 
     ReadPapers(
             ProjectAccess access,
-            InitiativeAccess bodies,
             ProjectFiles files,
-            ProjectSheets sheets,
             SheetContent content,
             Documents documents,
             People people,
-            ProjectWords words,
-            CurrentActor currentActor) {
+            ProjectWords words) {
         this.access = access;
-        this.bodies = bodies;
         this.files = files;
-        this.sheets = sheets;
         this.content = content;
         this.documents = documents;
         this.people = people;
         this.words = words;
-        this.currentActor = currentActor;
     }
 
     /** Oldest first. */
@@ -63,8 +50,8 @@ public class ReadPapers {
     public List<ProjectPaper> of(UUID id) {
         Project project = access.visible(id);
         boolean work = access.seesWork(project);
-        List<ProjectSheet> shown = shown(project, work);
-        List<ProjectPaper> papers = new ArrayList<>(named(work ? files.of(project) : before(project, shown)));
+        List<ProjectSheet> shown = access.sheets(project);
+        List<ProjectPaper> papers = new ArrayList<>(named(files(project, shown)));
         shown.forEach(it -> papers.add(new ProjectPaper(
                 ProjectPaper.Kind.SHEET,
                 "sheet-" + it.number(),
@@ -94,11 +81,11 @@ public class ReadPapers {
         return List.copyOf(papers);
     }
 
-    private List<ProjectSheet> shown(Project project, boolean all) {
-        Set<UUID> mine = all ? Set.of() : bodies.bodiesOf(currentActor.person());
-        return sheets.of(project.id()).stream()
-                .filter(it -> all || mine.contains(it.body()))
-                .toList();
+    private List<ProjectFiles.Used> files(Project project, List<ProjectSheet> shown) {
+        if (access.seesExpenses(project)) {
+            return files.of(project);
+        }
+        return access.seesWork(project) ? files.withoutMovements(project) : before(project, shown);
     }
 
     private List<ProjectFiles.Used> before(Project project, List<ProjectSheet> shown) {

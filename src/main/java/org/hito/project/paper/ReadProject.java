@@ -20,19 +20,22 @@ import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.assessment.ScopeFlags;
 import org.hito.project.money.FundsFrozen;
+import org.hito.project.register.GateDeciders.Decider;
 import org.hito.project.register.MakersOfProject;
 import org.hito.project.register.Making;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectList;
+import org.hito.project.register.ProjectSheet;
 import org.hito.project.register.ProjectSummary;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
 import org.hito.workflow.task.FormEntries;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
 
-/** Tells all about a project to whoever may see it. */
+/** Reads a project, as far as the current user may see it. */
 @Component
 public class ReadProject {
 
@@ -50,6 +53,7 @@ public class ReadProject {
     private final MakersOfProject makers;
     private final WhoDecides whoDecides;
     private final ProjectWords words;
+    private final JsonMapper json;
 
     ReadProject(
             ProjectAccess access,
@@ -65,7 +69,7 @@ public class ReadProject {
             People people,
             MakersOfProject makers,
             WhoDecides whoDecides,
-            ProjectWords words) {
+            ProjectWords words, JsonMapper json) {
         this.access = access;
         this.list = list;
         this.groups = groups;
@@ -80,6 +84,7 @@ public class ReadProject {
         this.makers = makers;
         this.whoDecides = whoDecides;
         this.words = words;
+        this.json = json;
     }
 
     public ProjectView of(UUID id) {
@@ -88,15 +93,23 @@ public class ReadProject {
 
     /** The same of a project that was found visible. */
     public ProjectView view(Project project) {
-        return view(project, project.running() ? whoDecides.of(project) : null, whoDecides.may(project));
+        List<String> may = whoDecides.may(project);
+        boolean contributors = access.seesExpenses(project) || may.contains("decide-gate");
+        ProjectView live = view(project, project.running() ? whoDecides.of(project) : null, may, contributors);
+        if (access.seesWork(project)) {
+            return live;
+        }
+        List<ProjectSheet> sheets = access.sheets(project);
+        String latest = sheets.get(sheets.size() - 1).content();
+        return CouncilView.of(live, json.readValue(latest, ProjectView.class), sheets);
     }
 
     /** What of it is put before a body: the same for every reader. */
     ProjectView sheet(Project project) {
-        return view(project, null, null);
+        return view(project, null, null, true);
     }
 
-    private ProjectView view(Project project, ProjectView.@Nullable Decider decider, @Nullable List<String> may) {
+    private ProjectView view(Project project, ProjectView.@Nullable Decider decider, @Nullable List<String> may, boolean contributors) {
         ProjectSummary line = list.of(project.id());
         Optional<Assessment> found = assessments.last(project.id());
         UUID director = initiatives.get(project.initiative()).director();
@@ -152,9 +165,11 @@ public class ReadProject {
                 project.results(),
                 project.deliverables(),
                 project.partners(),
-                contributions.ofProject(project.id()).stream()
-                        .map(ProjectView.Given::of)
-                        .toList(),
+                contributors
+                        ? contributions.ofProject(project.id()).stream()
+                                .map(ProjectView.Given::of)
+                                .toList()
+                        : List.of(),
                 decided.stream()
                         .map(it -> decision(it, project, known, made, standIns))
                         .toList(),

@@ -6,8 +6,8 @@ import java.util.UUID;
 import org.hito.platform.NotFound;
 import org.hito.platform.past.Past;
 import org.hito.project.register.Gate;
+import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
-import org.hito.project.register.ProjectSheets;
 import org.springframework.stereotype.Component;
 
 /** Shows a sheet as it was put before its body. */
@@ -25,24 +25,22 @@ public class ReadSheet {
             List<SheetFile> documents) {}
 
     private final ProjectAccess access;
-    private final ProjectSheets sheets;
     private final SheetContent content;
     private final Past past;
 
-    ReadSheet(ProjectAccess access, ProjectSheets sheets, SheetContent content, Past past) {
+    ReadSheet(ProjectAccess access, SheetContent content, Past past) {
         this.past = past;
         this.access = access;
-        this.sheets = sheets;
         this.content = content;
     }
 
     public Sheet of(UUID project, int number) {
-        access.visible(project);
-        return past.one(Sheet::at, () -> known(project, number));
+        Project visible = access.visible(project);
+        return past.one(Sheet::at, () -> known(visible, number));
     }
 
-    private Sheet known(UUID project, int number) {
-        return sheets.of(project).stream()
+    private Sheet known(Project project, int number) {
+        return access.sheetsWithAdvice(project).stream()
                 .filter(it -> it.number() == number)
                 .findFirst()
                 .map(it -> new Sheet(

@@ -30,7 +30,7 @@ public class SheetContent {
         ObjectNode content = json.valueToTree(read.sheet(project));
         content.set(
                 DOCUMENTS,
-                json.valueToTree(files.of(project).stream()
+                json.valueToTree(files.withoutMovements(project).stream()
                         .map(it -> new SheetFile(
                                 it.document().id(),
                                 it.document().name(),

@@ -34,7 +34,8 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
 /**
- * Who sees a project. For anybody else it does not exist: {@link NotFound}, the same as for an unknown id.
+ * Who sees a project, and how much of it. Councils and advisers get what was submitted to them, its stage and its totals. For anybody
+ * else it does not exist: {@link NotFound}, the same as for an unknown id.
  */
 @Component
 public class ProjectAccess {
@@ -92,6 +93,47 @@ public class ProjectAccess {
     /** Whether the acting person sees running work in it: its team, its group, whoever else decides at its gates, and the auditor. */
     public boolean seesWork(Project project) {
         return seesWorkOf(project.initiative()) || inGroup(project) || decided().contains(project.id());
+    }
+
+    /** The project, if the current user sees its running work; 403 for councils and advisers to whom it was submitted. */
+    public Project atWork(UUID id) {
+        Project project = visible(id);
+        if (!seesWork(project)) {
+            throw new NotAllowed("problem.project-work-not-visible");
+        }
+        return project;
+    }
+
+    /** Whether the current user reads its single expenses and receipts. A gate decider is a council member, and gets totals. */
+    public boolean seesExpenses(Project project) {
+        return seesWorkOf(project.initiative()) || inGroup(project);
+    }
+
+    /** The SQL condition that the user is in the working group whose id is in this column. */
+    public String inGroupCondition(SearchScope scope, String group) {
+        scope.bind(this::bind);
+        return "cardinality(:groups) > 0 AND %s IN (SELECT unnest(CAST((SELECT :groups) AS uuid[])))".formatted(group);
+    }
+
+    /** The sheets that the current user may read, oldest first. Councils and advisers read those that were submitted to them. */
+    public List<ProjectSheet> sheets(Project project) {
+        return seesWork(project) ? sheets.of(project.id()) : submitted(project);
+    }
+
+    /** Like {@link #sheets}. A council that voted on the project reads its advisers' opinions, and so also the sheets behind them. */
+    public List<ProjectSheet> sheetsWithAdvice(Project project) {
+        List<ProjectSheet> own = sheets(project);
+        boolean voted = own.stream().anyMatch(it -> it.item() != null);
+        return sheets.of(project.id()).stream()
+                .filter(it -> own.contains(it) || voted && it.request() != null)
+                .toList();
+    }
+
+    private List<ProjectSheet> submitted(Project project) {
+        Set<UUID> bodies = access.bodiesOf(currentActor.person());
+        return sheets.of(project.id()).stream()
+                .filter(it -> bodies.contains(it.body()))
+                .toList();
     }
 
     /** Those at whose gates the acting person decides or decided in the place of a director. */
@@ -156,10 +198,7 @@ public class ProjectAccess {
 
     /** Members of a body see what was put before it, unless they are recused from it. */
     private void mustBeShown(Project project) {
-        Set<UUID> bodies = access.bodiesOf(currentActor.person());
-        List<ProjectSheet> shown = sheets.of(project.id()).stream()
-                .filter(it -> bodies.contains(it.body()))
-                .toList();
+        List<ProjectSheet> shown = submitted(project);
         if (shown.isEmpty()) {
             throw new NotFound("problem.project-not-found");
         }
@@ -168,7 +207,7 @@ public class ProjectAccess {
 
     private boolean inGroup(Project project) {
         UUID group = project.workingGroup();
-        return group != null && groups.groupsOf(currentActor.person()).contains(group);
+        return group != null && past.now(() -> groups.groupsOf(currentActor.person())).contains(group);
     }
 
     /** The director and the professional form working groups, while the initiative is at work. */

@@ -156,6 +156,17 @@ public class ProjectList {
 
     private record Seen(Set<UUID> projects) {}
 
+    /** Of these, the ones whose running work the current user sees. A seat in a council is not enough. */
+    Set<UUID> atWork(Collection<UUID> projects) {
+        return projects.isEmpty()
+                ? Set.of()
+                : reached("SELECT p.id FROM project p", " AND " + Among.ids("p.id", "projects"))
+                        .param("bodies", new UUID[0])
+                        .param("projects", projects.toArray(UUID[]::new))
+                        .query(UUID.class)
+                        .set();
+    }
+
     /** Those of them whose name has the word. */
     public List<UUID> called(String word, int limit) {
         String pattern = SearchWords.longest(word);

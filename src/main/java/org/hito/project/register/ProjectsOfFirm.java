@@ -17,7 +17,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** On the page of an organisation stands in which projects it is a partner, and with whom; of those that the reader sees. */
+/** On the page of an organisation stands in which projects it is a partner, and with whom; of those whose work the reader sees. */
 @Component
 @Order(2)
 class ProjectsOfFirm implements AboutOrganisation {
@@ -39,7 +39,7 @@ class ProjectsOfFirm implements AboutOrganisation {
     @Override
     public Optional<Section> about(Organisation organisation) {
         List<Shared> named = named(organisation.name());
-        Set<UUID> seen = projects.seen(named.stream().map(Shared::id).toList());
+        Set<UUID> seen = projects.atWork(named.stream().map(Shared::id).toList());
         return section(named.stream().filter(it -> seen.contains(it.id())).toList(), it -> "/projects/" + it.id());
     }
 

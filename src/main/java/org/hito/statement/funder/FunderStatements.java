@@ -16,7 +16,6 @@ import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.web.Moments;
 import org.hito.project.register.Project;
-import org.hito.project.register.ProjectList;
 import org.hito.project.register.Projects;
 import org.hito.statement.allocation.AvailableCashRule;
 import org.hito.statement.funder.FunderStatement.Account;
@@ -38,7 +37,6 @@ public class FunderStatements {
     private final LedgerQueries queries;
     private final InitiativeOutcomes outcomes;
     private final InitiativeAccess access;
-    private final ProjectList projectList;
     private final Projects projects;
     private final Moments moments;
 
@@ -47,14 +45,12 @@ public class FunderStatements {
             LedgerQueries queries,
             InitiativeOutcomes outcomes,
             InitiativeAccess access,
-            ProjectList projectList,
             Projects projects,
             Moments moments) {
         this.funders = funders;
         this.queries = queries;
         this.outcomes = outcomes;
         this.access = access;
-        this.projectList = projectList;
         this.projects = projects;
         this.moments = moments;
     }
@@ -92,17 +88,13 @@ public class FunderStatements {
         if (pledges.size() > MAX_CONTRIBUTIONS) {
             throw new BadInput("problem.statement-too-long", MAX_CONTRIBUTIONS);
         }
-        Set<UUID> seen = projectList.seen(ids(pledges, Pledge::project));
-        List<Pledge> readable = pledges.stream()
-                .filter(it -> it.project() == null || seen.contains(it.project()))
-                .toList();
-        if (readable.isEmpty() && !funders.listedForUser()) {
+        if (pledges.isEmpty() && !funders.listedForUser()) {
             throw new NotFound(NOT_FOUND);
         }
-        if (readable.size() < scope.chosen().size()) {
+        if (pledges.size() < scope.chosen().size()) {
             throw new NotFound("problem.contribution-not-found");
         }
-        return readable;
+        return pledges;
     }
 
     private List<FundedProject> fundedProjects(Set<UUID> ids, Ledger ledger, StatementScope scope) {

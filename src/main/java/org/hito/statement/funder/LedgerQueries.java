@@ -39,9 +39,9 @@ class LedgerQueries {
         this.calendar = calendar;
     }
 
-    /** The funder's pledges to initiatives that the current user sees, oldest first, including withdrawn ones. */
+    /** The funder's pledges to initiatives that the current user works in or audits, oldest first, including withdrawn ones. */
     List<Pledge> pledges(UUID funder, StatementScope scope, int limit) {
-        return access.bind(jdbc.sql(
+        return access.bindAtWork(jdbc.sql(
                         """
                         SELECT id, initiative, project, purpose, in_kind, signed, until, evidence, currency, amount,
                           (promised_at AT TIME ZONE :zone)::date AS pledged_on, (withdrawn_at AT TIME ZONE :zone)::date AS withdrawn_on

@@ -154,10 +154,10 @@ class LiveTablesIT {
                 SELECT m.id, c.project, c.id, m.amount, m.day, m.concept, '[]', m.recorded_by, m.recorded_at
                 FROM added m JOIN contribution c ON c.id = m.contribution WHERE m.concept = 'budget'
                 """;
-        withChange("council1", insert, () -> {
-            assertThat(values(rows("council1", "expenses"), "concept inProjectBudget"))
+        withChange("director", insert, () -> {
+            assertThat(values(rows("director", "expenses"), "concept inProjectBudget"))
                     .contains("budget|true", "outside|false");
-            assertSameMoney("council1");
+            assertSameMoney("director");
         });
     }
 

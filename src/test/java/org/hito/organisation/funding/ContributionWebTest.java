@@ -134,20 +134,22 @@ class ContributionWebTest {
     }
 
     @Test
-    void the_team_records_council_and_auditors_read_and_nobody_else_knows() {
+    void the_team_records_auditors_read_and_nobody_else_knows() {
         String id = id(record(cash("Entidad Visible", "10")));
         UUID member = scene.chair(stage);
         UUID auditor = community.person("auditor", "AUDITOR");
         UUID stranger = community.person("director", "DIRECTOR");
+        by(200, auditor, get(path(id, "")), null);
+        by(403, auditor, post(path(id, "/receipts")), movement("1", "No"));
+        by(403, auditor, post(path(id, "/spendings")), movement("1", "No"));
+        by(403, auditor, post(path(id, "/withdraw")), "{\"grounds\":\"No me corresponde\"}");
+        by(403, auditor, get("/api/forms/record-receipt?about=" + id), null);
         for (UUID reader : List.of(member, auditor)) {
-            by(200, reader, get(path(id, "")), null);
             by(403, reader, post("/api/contributions"), cash("No", "1"));
-            by(403, reader, post(path(id, "/receipts")), movement("1", "No"));
-            by(403, reader, post(path(id, "/spendings")), movement("1", "No"));
-            by(403, reader, post(path(id, "/withdraw")), "{\"grounds\":\"No me corresponde\"}");
             by(403, reader, get("/api/forms/record-contribution?initiative=" + stage.initiative()), null);
-            by(403, reader, get("/api/forms/record-receipt?about=" + id), null);
         }
+        by(404, member, get(path(id, "")), null);
+        by(404, member, post(path(id, "/receipts")), movement("1", "No"));
         by(404, stranger, get(path(id, "")), null);
         by(404, stranger, post("/api/contributions"), cash("No", "1"));
         by(404, stranger, post(path(id, "/receipts")), movement("1", "No"));

@@ -85,13 +85,15 @@ class FundingPagesTest {
         page(302, record("Alcaldía", "10"));
         UUID made = contributions.of(stage.initiative()).get(0).id();
         UUID chair = scene.chair(stage);
+        UUID auditor = scene.person("auditor", "AUDITOR");
+        assertThat(page(200, get(path("")), chair)).contains("data-money=\"pledged\"").doesNotContain("Alcaldía");
         for (String path : List.of(path(""), "/contributions/" + made)) {
-            assertThat(page(200, get(path), chair))
+            assertThat(page(200, get(path), auditor))
                     .contains("Alcaldía")
                     .doesNotContain("Registrar un aporte", "Registrar un ingreso", "Retirar este aporte");
         }
         page(403, get(path("/new")), chair);
-        page(403, post("/contributions/" + made + "/withdraw").param("grounds", "No me toca"), chair);
+        page(403, post("/contributions/" + made + "/withdraw").param("grounds", "No me toca"), auditor);
 
         page(302, post("/contributions/" + made + "/withdraw").param("grounds", "Cambió de planes"));
 

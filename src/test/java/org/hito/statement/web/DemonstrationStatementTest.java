@@ -65,13 +65,10 @@ class DemonstrationStatementTest {
     }
 
     @Test
-    void theCouncilGetsNothingOfAProjectThatItWasNotShown() {
-        JsonNode statement = read("chair", "");
-
-        assertThat(statement.path("contributions").findValuesAsString("id"))
-                .isNotEmpty()
-                .doesNotContain(agreement.get("id").toString());
-        assertThat(statement.path("projects")).isEmpty();
+    void theCouncilGetsNoStatement() {
+        new ApiClient(port, as)
+                .get("chair", "/api/actors/" + agreement.get("organisation") + "/statement")
+                .must(404);
     }
 
     private static List<String> dates(JsonNode statement) {

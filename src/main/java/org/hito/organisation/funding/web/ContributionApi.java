@@ -36,7 +36,7 @@ class ContributionApi {
     @GetMapping("/contributions")
     @Operation(
             summary = "List contributions, newest first",
-            description = "Withdrawn contributions are listed only with `status=WITHDRAWN`.")
+            description = "For the team and auditors. Withdrawn contributions are listed only with `status=WITHDRAWN`.")
     PageOf<ContributionJson> list(
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(required = false) @Nullable String project,

@@ -46,7 +46,9 @@ class FundingApi {
             List<ServiceIncome.Earned> services) {}
 
     @GetMapping("/api/initiatives/{id}/funding")
-    @Operation(summary = "Read the funding of an initiative")
+    @Operation(
+            summary = "Read the funding of an initiative",
+            description = "Councils and advisers get the totals; `contributions` and `late` are empty for them.")
     FundingJson funding(@PathVariable String id) {
         UUID initiative = access.visible(Ids.ofInitiative(id)).id();
         Funding it = funding.of(initiative);

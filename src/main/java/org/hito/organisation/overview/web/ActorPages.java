@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.initiative.Initiative;
@@ -17,11 +16,11 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.organisation.contact.NewsSubscribers;
 import org.hito.organisation.funding.Contribution;
+import org.hito.organisation.funding.ContributionList;
 import org.hito.organisation.funding.ContributionSource;
 import org.hito.organisation.funding.ContributionStatus;
 import org.hito.organisation.funding.Contributions;
 import org.hito.organisation.funding.InKind;
-import org.hito.organisation.funding.ProjectsFunded;
 import org.hito.organisation.register.ActorKindsPolicy;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.ClusterActor;
@@ -98,22 +97,19 @@ class ActorPages {
     }
 
     private final ActorRegister register;
-    private final Contributions contributions;
-    private final ProjectsFunded projects;
+    private final ContributionList contributions;
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final NewsSubscribers subscribers;
 
     ActorPages(
             ActorRegister register,
-            Contributions contributions,
-            ProjectsFunded projects,
+            ContributionList contributions,
             InitiativeAccess access,
             InitiativeFrames frames,
             NewsSubscribers subscribers) {
         this.register = register;
         this.contributions = contributions;
-        this.projects = projects;
         this.access = access;
         this.frames = frames;
         this.subscribers = subscribers;
@@ -171,10 +167,7 @@ class ActorPages {
 
     /** Contributions that the reader may know of, by the organisation that gives them. */
     private Map<UUID, List<Given>> given(UUID initiative) {
-        List<Contribution> all = contributions.of(initiative);
-        Set<UUID> seen = projects.seenOf(all);
-        return all.stream()
-                .filter(it -> it.project() == null || seen.contains(it.project()))
+        return contributions.of(initiative).stream()
                 .collect(Collectors.groupingBy(
                         Contribution::organisation, Collectors.mapping(Given::of, Collectors.toList())));
     }

@@ -12,10 +12,12 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.organisation.register.Plain;
 import org.hito.platform.Ids;
+import org.hito.platform.NotAllowed;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.project.money.Spending;
 import org.hito.project.money.Spendings;
+import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -85,13 +87,18 @@ class SpendingApi implements ApiView<Spending, SpendingApi.SpendingJson> {
     }
 
     @GetMapping
-    @Operation(summary = "List the expenses of a project")
+    @Operation(
+            summary = "List the expenses of a project",
+            description = "For the team, the working group and auditors. Others read the project's `budget.spent`.")
     PageOf<SpendingJson> list(
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        UUID project = access.visible(Ids.of(id, "problem.project-not-found")).id();
-        return spendings.page(project, after, PageLimit.of(limit)).with(this::json);
+        Project project = access.visible(Ids.of(id, "problem.project-not-found"));
+        if (!access.seesExpenses(project)) {
+            throw new NotAllowed("problem.project-work-not-visible");
+        }
+        return spendings.page(project.id(), after, PageLimit.of(limit)).with(this::json);
     }
 
     @Override

@@ -20,6 +20,7 @@ import org.hito.platform.web.Moments;
 import org.hito.project.paper.ProjectView;
 import org.hito.project.paper.ReadProject;
 import org.hito.project.register.ExpectedResult;
+import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectStatus;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
@@ -48,6 +49,7 @@ class ClosingReport {
     private final Moments moments;
     private final MessageSource texts;
     private final KnownDifferences differences;
+    private final ProjectAccess access;
 
     ClosingReport(
             ReadProject read,
@@ -56,7 +58,7 @@ class ClosingReport {
             Amounts amounts,
             Moments moments,
             MessageSource texts,
-            KnownDifferences differences) {
+            KnownDifferences differences, ProjectAccess access) {
         this.differences = differences;
         this.read = read;
         this.entries = entries;
@@ -64,11 +66,12 @@ class ClosingReport {
         this.amounts = amounts;
         this.moments = moments;
         this.texts = texts;
+        this.access = access;
     }
 
     /** The same bytes for the same project and language; {@link StateMoved} while it is not closed. */
     byte[] print(UUID id) {
-        ProjectView project = read.of(id);
+        ProjectView project = read.view(access.atWork(id));
         if (project.status() != ProjectStatus.CLOSED) {
             throw new StateMoved("problem.project-not-closed");
         }

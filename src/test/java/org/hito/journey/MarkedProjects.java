@@ -1,0 +1,174 @@
+package org.hito.journey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.springframework.jdbc.core.JdbcTemplate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Submits one project to the advisers and one to the council, who give their opinions and vote. Then it marks what they must not
+ * read: expenses, receipts, overdue pledges, progress reports and their files. Amounts come in pairs, so that no total equals one.
+ */
+final class MarkedProjects {
+
+    /** The firm that is behind on its pledges. */
+    static final String DEBTOR = "Morosa";
+
+    private static final List<String> EVERYBODY = Stream.of(
+                    Stream.of("director"),
+                    Player.COUNCIL.stream(),
+                    IntStream.rangeClosed(1, 9).mapToObj(it -> "advisor" + it))
+            .flatMap(it -> it)
+            .toList();
+    private static final String[] EXPENSE = {"concept", "payee", "contractNumber", "invoiceNumber", "budgetLine"};
+    private static final int MAX_STEPS = 20;
+
+    private final MarkedRecords records;
+    private final ApiClient client;
+    private final Player player;
+    private final JdbcTemplate jdbc;
+    private final String initiative;
+
+    MarkedProjects(MarkedRecords records, ApiClient client, JdbcTemplate jdbc, String initiative) {
+        this.records = records;
+        this.client = client;
+        this.player = new Player(client, MarkedRecords.CLOCK);
+        this.jdbc = jdbc;
+        this.initiative = initiative;
+    }
+
+    void create() {
+        List<String> projects = List.of(project(100_000_000L), project(2_000_000_000L));
+        records.ids.put("projects", projects);
+        List<String> pledges = new ArrayList<>();
+        for (String project : List.of("INITIATIVE", projects.get(0), projects.get(1))) {
+            pledges.add(pledge(project, records.amount()));
+            String paid = pledge(project, 90_000_000);
+            pledges.add(paid);
+            receive(paid);
+            receive(paid);
+            spendOfContribution(paid, 2_000);
+            pledge(project, records.amount());
+        }
+        spendOfContribution(pledges.get(1), records.amount());
+        records.ids.put("contributions", pledges.subList(0, 4));
+        records.ids.merge(
+                "actors",
+                List.of(jdbc.queryForObject("SELECT id::text FROM organisation WHERE name = ?", String.class, DEBTOR)),
+                (known, added) -> Stream.concat(known.stream(), added.stream()).toList());
+        projects.forEach(this::reportProgress);
+    }
+
+    /** The first expenses precede the sheet, which must not carry their invoices. */
+    private String project(long estimate) {
+        String id = player.propose(
+                "director", initiative, answers(Map.of("screeningCost", 40_000_000, "executionEstimate", estimate)));
+        workUntil(id, "G1");
+        spend(id);
+        spend(id);
+        workUntil(id, "G3");
+        return id;
+    }
+
+    private void workUntil(String project, String gate) {
+        for (int step = 0; !gate.equals(gate(project)); step++) {
+            assertThat(step).as("steps until " + gate).isLessThan(MAX_STEPS);
+            List<String> people = tasks("director", project).isEmpty() || asksAdvisers(project)
+                    ? EVERYBODY.subList(1, EVERYBODY.size())
+                    : List.of();
+            people.forEach(it -> complete(it, project, Map.of("vote", "APPROVE")));
+            if (!gate.equals(gate(project))) {
+                complete("director", project, Map.of());
+            }
+        }
+    }
+
+    private boolean asksAdvisers(String project) {
+        return !tasks("advisor1", project).isEmpty();
+    }
+
+    private String gate(String project) {
+        return jdbc.queryForObject("SELECT gate FROM project WHERE id = ?::uuid", String.class, project);
+    }
+
+    private void reportProgress(String project) {
+        complete(
+                "director",
+                project,
+                Map.of(
+                        "deviation", records.mark("deviation"),
+                        "remarks", records.mark("remarks"),
+                        "evidence", List.of(records.file("progress"))));
+        complete("director", project, Map.of("grounds", records.mark("gategrounds") + " por escrito y con detalle"));
+    }
+
+    private void complete(String person, String project, Map<String, Object> answers) {
+        tasks(person, project).stream()
+                .findFirst()
+                .ifPresent(task -> player.complete(person, initiative, task, answers(answers)));
+    }
+
+    private List<JsonNode> tasks(String person, String project) {
+        return player.tasks(person, initiative).stream()
+                .filter(it -> project.equals(it.at("/project/id").asString("")))
+                .toList();
+    }
+
+    private void spend(String project) {
+        records.submit(
+                "record-spending",
+                project,
+                "/api/projects/" + project + "/spendings",
+                Map.of("amount", records.amount(), "evidence", List.of(records.file("invoice"))),
+                EXPENSE);
+    }
+
+    private String pledge(String project, int amount) {
+        return records.submit(
+                "record-contribution",
+                null,
+                "/api/contributions",
+                Map.of(
+                        "project", project,
+                        "contributor", DEBTOR,
+                        "source", "PRIVATE",
+                        "form", "CASH",
+                        "amount", amount,
+                        "currency", "COP",
+                        "due", LocalDate.now(MarkedRecords.CLOCK).minusDays(2).toString(),
+                        "evidence", List.of(records.file("pledge"))),
+                "purpose");
+    }
+
+    private void receive(String pledge) {
+        records.submit(
+                "record-receipt",
+                pledge,
+                "/api/contributions/" + pledge + "/receipts",
+                Map.of("amount", records.amount(), "evidence", List.of(records.file("transfer"))),
+                "concept");
+    }
+
+    private void spendOfContribution(String pledge, int amount) {
+        records.submit(
+                "spend-contribution",
+                pledge,
+                "/api/contributions/" + pledge + "/spendings",
+                Map.of("amount", amount, "evidence", List.of(records.file("invoice"))),
+                EXPENSE);
+    }
+
+    private static Map<String, JsonNode> answers(Map<String, Object> values) {
+        Map<String, JsonNode> answers = new HashMap<>();
+        values.forEach((key, value) -> answers.put(key, JsonMapper.shared().valueToTree(value)));
+        return answers;
+    }
+}
