@@ -100,6 +100,12 @@ public class TeamAccess {
         return people.current().has(Role.AUDITOR) || !memberships(initiative).isEmpty();
     }
 
+    /** The same for a page that has already checked its initiative, without another query. */
+    public boolean readsConfidential(Initiative initiative) {
+        InitiativeAccess.Sight sight = access.sight(initiative);
+        return sight == InitiativeAccess.Sight.AUDIT || sight == InitiativeAccess.Sight.TEAM;
+    }
+
     /**
      * Where the acting person may record something, by name.
      *

@@ -70,7 +70,7 @@ class ReadGround {
 
     Ground of(Initiative initiative) {
         UUID id = initiative.id();
-        List<Contribution> standing = contributions.of(id);
+        List<Contribution> standing = contributions.of(initiative);
         Set<UUID> ended = funded.ended(standing);
         List<UUID> running = projects.running(id);
         Set<UUID> seen = projectList.seen(running);
@@ -86,7 +86,7 @@ class ReadGround {
                 votes(id),
                 actors.of(id),
                 year.toDo(id),
-                team.readsConfidential(id));
+                team.readsConfidential(initiative));
     }
 
     private Map<Body, List<Seat>> seats(Initiative initiative) {

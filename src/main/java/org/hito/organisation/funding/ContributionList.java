@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
@@ -55,8 +56,8 @@ public class ContributionList implements SubjectLoader<Contribution> {
     }
 
     /** Those of an initiative and its projects that were not withdrawn, by contributor. */
-    public List<Contribution> of(UUID initiative) {
-        return access.readsConfidential(initiative) ? table.of(initiative) : List.of();
+    public List<Contribution> of(Initiative initiative) {
+        return access.readsConfidential(initiative) ? table.of(initiative.id()) : List.of();
     }
 
     public PageOf<Contribution> page(Filter filter, @Nullable String after, int limit) {

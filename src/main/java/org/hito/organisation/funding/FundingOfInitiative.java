@@ -2,6 +2,7 @@ package org.hito.organisation.funding;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
@@ -15,19 +16,21 @@ public class FundingOfInitiative {
     private final ProjectsFunded projects;
     private final CommunityCalendar calendar;
     private final TeamAccess team;
+    private final Initiatives initiatives;
 
     FundingOfInitiative(
-            Contributions contributions, ResourcePlans plans, ProjectsFunded projects, CommunityCalendar calendar, TeamAccess team) {
+            Contributions contributions, ResourcePlans plans, ProjectsFunded projects, CommunityCalendar calendar, TeamAccess team, Initiatives initiatives) {
         this.contributions = contributions;
         this.plans = plans;
         this.projects = projects;
         this.calendar = calendar;
         this.team = team;
+        this.initiatives = initiatives;
     }
 
     public Funding of(UUID initiative) {
         List<Contribution> all = contributions.of(initiative);
         Funding funding = Funding.of(plans.of(initiative).orElse(null), all, projects.ended(all), calendar.today());
-        return team.readsConfidential(initiative) ? funding : funding.totalsOnly();
+        return team.readsConfidential(initiatives.get(initiative)) ? funding : funding.totalsOnly();
     }
 }

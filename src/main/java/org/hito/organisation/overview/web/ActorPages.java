@@ -125,7 +125,7 @@ class ActorPages {
         }
         groups.add(new Group(null, of(actors, null)));
         ActorKindsPolicy.Verdict verdict = verdict(actors);
-        model.addAttribute("given", given(initiative.id()));
+        model.addAttribute("given", given(initiative));
         model.addAttribute("shown", frames.of(initiative));
         model.addAttribute(
                 "groups", groups.stream().filter(it -> !it.actors().isEmpty()).toList());
@@ -150,7 +150,7 @@ class ActorPages {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         List<RegisteredActor> actors = register.of(initiative.id());
         ActorKindsPolicy.Verdict verdict = verdict(actors);
-        Map<UUID, List<Given>> given = given(initiative.id());
+        Map<UUID, List<Given>> given = given(initiative);
         boolean team = access.sight(initiative) == Sight.TEAM;
         return new Register(
                 actors.stream()
@@ -166,7 +166,7 @@ class ActorPages {
     }
 
     /** Contributions that the reader may know of, by the organisation that gives them. */
-    private Map<UUID, List<Given>> given(UUID initiative) {
+    private Map<UUID, List<Given>> given(Initiative initiative) {
         return contributions.of(initiative).stream()
                 .collect(Collectors.groupingBy(
                         Contribution::organisation, Collectors.mapping(Given::of, Collectors.toList())));
