@@ -15,13 +15,18 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.jobexecutor.JobExecutor;
+import org.camunda.bpm.engine.impl.jobexecutor.SequentialJobAcquisitionRunnable;
 import org.hito.notification.smtp.Masked;
 import org.hito.platform.database.DatabaseMonitor;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
+import org.hito.testing.PausedJobs;
 import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -131,6 +136,35 @@ class DatabaseOutageIT {
                         line -> assertThat(line).contains("ERROR", "The database is unreachable"),
                         line -> assertThat(line).contains("Unrelated"),
                         line -> assertThat(line).contains("The database is back after"));
+    }
+
+    @Test
+    void theScheduledCheckDetectsAnOutageAndFailingJobsLogNothing(
+            CapturedOutput output, @Autowired PausedJobs jobs, @Autowired ProcessEngineConfigurationImpl settings)
+            throws Exception {
+        JobExecutor engine = settings.getJobExecutor();
+        int logged = output.length();
+        Future<?> watch = jobs.resume("DatabaseMonitor.watch");
+        allowConnections(false);
+        try {
+            await().atMost(TIMEOUT).until(monitor::isDown);
+        } finally {
+            watch.cancel(false);
+        }
+
+        Future<?> cleanUp = jobs.resume("IdempotencyKeys.deleteExpired");
+        engine.start();
+        try {
+            var acquisition = (SequentialJobAcquisitionRunnable) engine.getAcquireJobsRunnable();
+            await().atMost(TIMEOUT).until(() -> acquisition.getAcquisitionContext().getAcquisitionException() != null);
+        } finally {
+            cleanUp.cancel(false);
+            engine.shutdown();
+        }
+
+        assertThat(output.getAll().substring(logged).lines())
+                .singleElement()
+                .satisfies(line -> assertThat(line).contains("The database is unreachable"));
     }
 
     @Test
