@@ -511,7 +511,12 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <commandlineArgs>src/main/frontend/build.mjs target/frontend</commandlineArgs>
+              <arguments>
+                <argument>src/main/frontend/build.mjs</argument>
+                <argument>target/frontend</argument>
+                <!-- the run-time libraries, for their licence notices -->
+                <classpath/>
+              </arguments>
             </configuration>
           </execution>
           <execution>

@@ -10,6 +10,9 @@
     <file>
       <source>${project.build.directory}/${project.build.finalName}.jar</source>
     </file>
+    <file>
+      <source>${project.build.directory}/frontend/META-INF/THIRD-PARTY-NOTICES.txt</source>
+    </file>
   </files>
   <fileSets>
     <fileSet>

@@ -1,4 +1,4 @@
-// Run by Maven as `node build.mjs <output folder>`, and with `--clients` or `--lint` instead by `mvn verify`. Only checks the version here: an old Node could not even read the rest.
+// Run by Maven as `node build.mjs <output folder> <class path>`, and with `--clients` or `--lint` instead by `mvn verify`. Only checks the version here: an old Node could not even read the rest.
 const major = Number(process.versions.node.split(".")[0]);
 if (major < 20) {
   console.error("Hito needs Node.js 20 or newer to build its pages; this is " + process.version + ".");
@@ -7,7 +7,7 @@ if (major < 20) {
 import("./bundle.mjs")
   .then((bundle) => {
     const tasks = { "--clients": bundle.installClients, "--lint": bundle.lint };
-    return (tasks[process.argv[2]] || bundle.build)(process.argv[2]);
+    return (tasks[process.argv[2]] || bundle.build)(process.argv[2], process.argv[3]);
   })
   .catch((failure) => {
     console.error(failure.sentence || failure.stack || String(failure));

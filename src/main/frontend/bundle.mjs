@@ -1,9 +1,10 @@
 import { createHash } from "node:crypto";
 import { spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { basename, dirname, extname, join, relative, resolve } from "node:path";
+import { basename, delimiter, dirname, extname, join, relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
+import { notices } from "./notices.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
 const root = resolve(here, "../../..");
@@ -25,7 +26,8 @@ const FONTS = {
 /** The editors are large and rarely loaded, so their files use a Brotli level that keeps the build fast. */
 const FAST_BROTLI = 5;
 
-export async function build(target) {
+/** Without a class path, the licence notices lack the Java libraries. */
+export async function build(target, classPath = "") {
   if (!target) {
     throw refusal("Say where to put the pages' files: node build.mjs <output folder>.");
   }
@@ -33,7 +35,8 @@ export async function build(target) {
   const stamp = join(resolve(target, ".."), "frontend.stamp");
   install(here, "the parts of the pages");
   const words = usedWords();
-  const state = fingerprint(words);
+  const jars = classPath.split(delimiter).filter((file) => file.endsWith(".jar"));
+  const state = fingerprint(words, jars);
   if (existsSync(join(out, "manifest.json")) && existsSync(stamp) && readFileSync(stamp, "utf8") === state) {
     return;
   }
@@ -42,6 +45,11 @@ export async function build(target) {
   rmSync(resolve(target, "../classes/static/assets"), { recursive: true, force: true });
   mkdirSync(out, { recursive: true });
   const assets = new Assets(out);
+  const licences = notices(jars);
+  mkdirSync(join(target, "META-INF"), { recursive: true });
+  writeFileSync(join(target, "META-INF/THIRD-PARTY-NOTICES.txt"), licences);
+  // The byte order mark tells browsers the encoding, which the content type of a static file does not.
+  assets.add("third-party-notices.txt", "\uFEFF" + licences, FAST_BROTLI);
   const esbuild = await import("esbuild");
   assets.add("sprite.svg", sprite());
   for (const image of readdirSync(join(here, "img"))) {
@@ -117,11 +125,12 @@ function install(folder, what) {
   }
 }
 
-/** Hashes the frontend's own files and the words that select Tabler's rules, so that most Java changes rebuild nothing. */
-function fingerprint(words) {
+/** Hashes the frontend's own files, the libraries' names and the words that select Tabler's rules, so that most Java changes rebuild nothing. */
+function fingerprint(words, jars) {
   const tabler = wordsOf(join(here, "node_modules/@tabler/core/dist/css/tabler.css"));
   const hash = createHash("sha256").update(tabler.filter((word) => words.has(word)).join(" "));
-  for (const file of files(here, "")) {
+  hash.update(jars.join());
+  for (const file of [...files(here, ""), ...files(join(root, "src/main/resources/pdf"), ".txt")]) {
     const stat = statSync(file);
     hash.update(relative(root, file) + "|" + stat.size + "|" + stat.mtimeMs + "\n");
   }

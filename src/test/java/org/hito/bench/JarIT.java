@@ -9,6 +9,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.testing.Depth;
@@ -53,6 +56,24 @@ class JarIT {
                     .containsSubsequence("Make the first administrator at /first-administrator", "Hito is ready"));
         }
         assertThat(data.resolve("postgres/data/PG_VERSION")).exists();
+    }
+
+    @Test
+    void its_licence_notices_name_every_library_in_it() throws IOException {
+        try (JarFile jar = new JarFile(Server.JAR.toFile())) {
+            byte[] notices = jar.getInputStream(jar.getEntry("META-INF/THIRD-PARTY-NOTICES.txt")).readAllBytes();
+            List<String> named = Pattern.compile("=\n[^ \n]+:(\\S+) (\\S+)\n")
+                    .matcher(new String(notices, StandardCharsets.UTF_8))
+                    .results()
+                    .map(it -> it.group(1) + "-" + it.group(2))
+                    .toList();
+            // The plugin that builds the jar adds jarmode-tools, a part of Spring Boot.
+            assertThat(jar.stream()
+                            .map(JarEntry::getName)
+                            .filter(it -> it.matches("BOOT-INF/lib/.+") && !it.contains("spring-boot-jarmode-tools")))
+                    .isNotEmpty()
+                    .allMatch(library -> named.stream().anyMatch(library::contains));
+        }
     }
 
     @Test
