@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TimeZone;
 import java.util.function.IntConsumer;
+import java.util.function.UnaryOperator;
 import java.util.logging.Level;
 import java.util.regex.Pattern;
 import org.apache.pdfbox.cos.COSArray;
@@ -78,7 +79,7 @@ public class PdfPrinter {
 
     private static byte[] print(PdfSheet sheet, String page, IntConsumer begun) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (PdfBoxRenderer renderer = renderer(NOT_XML.matcher(page).replaceAll("\uFFFD"), begun)) {
+        try (PdfBoxRenderer renderer = fitted(NOT_XML.matcher(page).replaceAll("\uFFFD"), begun)) {
             PDDocument printed = renderer.createPDFKeepOpen();
             printed.getDocumentInformation().setCreationDate(calendar(sheet));
             printed.getDocumentInformation().setModificationDate(calendar(sheet));
@@ -91,6 +92,20 @@ public class PdfPrinter {
             throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
+    }
+
+    private static PdfBoxRenderer fitted(String page, IntConsumer begun) {
+        String current = page;
+        PdfBoxRenderer renderer = renderer(current, begun);
+        for (UnaryOperator<String> remedy : PdfOverflow.REMEDIES) {
+            if (!PdfOverflow.in(renderer.getRootBox())) {
+                break;
+            }
+            renderer.close();
+            current = remedy.apply(current);
+            renderer = renderer(current, begun);
+        }
+        return renderer;
     }
 
     private static PdfBoxRenderer renderer(String page, IntConsumer begun) {

@@ -14,8 +14,11 @@ import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructureElement;
 import org.apache.pdfbox.pdmodel.documentinterchange.logicalstructure.PDStructureNode;
 import org.apache.pdfbox.text.PDFTextStripper;
+import org.hito.testing.PdfText;
 import org.hito.testing.PdfUa;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.thymeleaf.spring6.SpringTemplateEngine;
 import org.thymeleaf.templateresolver.StringTemplateResolver;
 
@@ -100,6 +103,19 @@ class PdfPrinterTest {
                 .strip();
 
         assertThat(text(words).replaceAll("\\R", " ").replaceAll(" +", " ")).contains(words);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1,160", "3,4000", "9,20"})
+    void longWordsStayOnThePageAndSoDoTheOtherColumns(int columns, int length) throws IOException {
+        String word = "W".repeat(length);
+        String table = "<h2>" + word + "</h2><table><tr>" + ("<td>" + word + "</td>").repeat(columns)
+                + "<td style='white-space: nowrap'>fin</td></tr></table></body>";
+        byte[] paper = printer.print(new PdfSheet(SHEET.replace("</body>", table), Map.of(), Locale.ROOT, ID, AT));
+
+        assertThat(PdfText.withinPages(paper).replaceAll("\\s", "")).contains("fin");
+        assertThat(PdfText.withinPages(paper).chars().filter(it -> it == 'W')).hasSize((columns + 1) * length);
+        PdfUa.mustHold(paper);
     }
 
     @Test

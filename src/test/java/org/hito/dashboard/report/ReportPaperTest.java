@@ -18,6 +18,7 @@ import org.hito.dashboard.report.ReportPaper.Table;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
 import org.hito.testing.HitoTest;
+import org.hito.testing.PdfText;
 import org.hito.testing.PdfUa;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -39,20 +40,7 @@ class ReportPaperTest {
                 cells("Iniciativa", "Fase"),
                 Collections.nCopies(90, cells("Cluster de nombre largo", "Movilización")),
                 "");
-        Map<String, Object> values = Map.of(
-                "language", "es",
-                "title", "Informe",
-                "period", "Febrero",
-                "colour", "#0b5c62",
-                "owner", "Cámara de Prueba",
-                "logo", LOGO,
-                "frontTitle", "Resumen",
-                "front", List.of(table),
-                "bars", List.of(),
-                "parts", List.of());
-
-        byte[] paper = printer.print(new PdfSheet(
-                "report/report-paper", values, Locale.forLanguageTag("es"), UUID.randomUUID(), Instant.EPOCH));
+        byte[] paper = print(table);
 
         try (PDDocument pdf = Loader.loadPDF(paper)) {
             assertThat(pdf.getNumberOfPages()).isGreaterThan(1);
@@ -67,6 +55,34 @@ class ReportPaperTest {
             }
         }
         PdfUa.mustHold(paper);
+    }
+
+    @Test
+    void aLongWordInANameLeavesEveryColumnOnThePage() throws IOException {
+        Table table = new Table(
+                "Lista",
+                cells("Iniciativa", "Fase", "Responsable"),
+                List.of(cells("Cluster " + "W".repeat(150), "Movilización", "Ana & Luis")),
+                "");
+
+        assertThat(PdfText.withinPages(print(table))).contains("Responsable", "Movilización", "Luis");
+    }
+
+    private byte[] print(Table table) {
+        Map<String, Object> values = Map.of(
+                "language", "es",
+                "title", "Informe",
+                "period", "Febrero",
+                "colour", "#0b5c62",
+                "owner", "Cámara de Prueba",
+                "logo", LOGO,
+                "frontTitle", "Resumen",
+                "front", List.of(table),
+                "bars", List.of(),
+                "parts", List.of());
+
+        return printer.print(new PdfSheet(
+                "report/report-paper", values, Locale.forLanguageTag("es"), UUID.randomUUID(), Instant.EPOCH));
     }
 
     private static List<Cell> cells(String... texts) {
