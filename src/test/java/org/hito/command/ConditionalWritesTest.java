@@ -100,6 +100,7 @@ class ConditionalWritesTest {
 
         String actor = actor(user);
         honours(user, actor, actor, newActor());
+        honours(HttpMethod.PATCH, user, actor, actor, Map.of("data", Map.of("municipality", "Pereira")));
 
         ObjectNode group = answers(stage, "form-working-group");
         group.putArray("members").add(user.toString());

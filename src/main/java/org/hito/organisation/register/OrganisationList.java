@@ -1,8 +1,11 @@
 package org.hito.organisation.register;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
 import org.hito.platform.Cursor;
 import org.hito.platform.SearchWords;
+import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -12,9 +15,11 @@ import org.springframework.stereotype.Component;
 class OrganisationList {
 
     private final JdbcClient jdbc;
+    private final OrganisationTable table;
 
-    OrganisationList(JdbcClient jdbc) {
+    OrganisationList(JdbcClient jdbc, OrganisationTable table) {
         this.jdbc = jdbc;
+        this.table = table;
     }
 
     List<Organisation> page(RegisterFilter filter, @Nullable Cursor after, int rows) {
@@ -34,6 +39,7 @@ class OrganisationList {
                         + (filter.initiative() == null
                                 ? ""
                                 : " AND EXISTS (SELECT 1 FROM actor a WHERE a.organisation = o.id AND a.initiative = :initiative)")
+                        + (filter.taxId() == null ? "" : " AND id = CAST(:numbered AS uuid)")
                         + (after == null ? "" : " AND (name_key, id) > (:key, :id)")
                         + " ORDER BY name_key, id LIMIT :rows")
                 .param("words", SearchWords.all(name))
@@ -43,9 +49,20 @@ class OrganisationList {
                 .param("size", name(filter.size()))
                 .param("municipality", filter.municipality().strip())
                 .param("initiative", filter.initiative())
+                .param("numbered", withTaxId(filter.taxId()))
                 .param("rows", rows);
         query = after == null ? query : query.param("key", after.part(0)).param("id", after.id(1));
         return query.query(OrganisationTable::row).list();
+    }
+
+    /** Null if no organisation has this tax id, or if it is not a valid one. */
+    private @Nullable UUID withTaxId(@Nullable String typed) {
+        return Optional.ofNullable(typed)
+                .flatMap(TaxId::read)
+                .filter(TaxId.Typed::right)
+                .flatMap(it -> table.byTaxId(it.taxId()))
+                .map(Organisation::id)
+                .orElse(null);
     }
 
     /** All that are named, for a choice; each is found by one step through the index. */

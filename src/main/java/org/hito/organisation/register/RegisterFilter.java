@@ -9,10 +9,17 @@ import org.jspecify.annotations.Nullable;
  * @param text words of the name, or the beginning of the tax id; empty for all
  * @param municipality as it is written, case aside; empty for all
  * @param initiative in which they take part
+ * @param taxId the whole tax id in any spelling; null for all
  */
 public record RegisterFilter(
         String text,
         @Nullable ActorKind kind,
         @Nullable FirmSize size,
         String municipality,
-        @Nullable UUID initiative) {}
+        @Nullable UUID initiative, @Nullable String taxId) {
+
+    /** For a search by words within one kind, or within all. */
+    public RegisterFilter(String text, @Nullable ActorKind kind) {
+        this(text, kind, null, "", null, null);
+    }
+}

@@ -2,11 +2,13 @@ package org.hito.organisation.overview;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.patch;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
 
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
@@ -64,6 +66,55 @@ class OrganisationWebTest {
                 "{\"data\":{\"name\":\"Telares del Río S. A.\",\"kind\":\"FIRM\",\"constituted\":true}}");
         assertThat(JsonPath.<String>read(changed, "$.name")).isEqualTo("Telares del Río S. A.");
         assertThat(JsonPath.<Object>read(changed, "$.taxId")).isNull();
+    }
+
+    @Test
+    void theTaxIdFilterFindsOneOrganisationOrNone() {
+        TaxId taxId = taxId();
+        String id = JsonPath.read(send(201, "director", post("/api/actors"), firm("Uno", taxId.toString())), "$.id");
+        send(201, "director", post("/api/actors"), firm("Otro", taxId().toString()));
+
+        assertThat(withTaxId(taxId.toString())).containsExactly(id);
+        assertThat(withTaxId(taxId.digits())).containsExactly(id);
+        String wrongDigit = taxId.digits() + "-" + (taxId.checkDigit() + 1) % 10;
+        for (String other : List.of(taxId().digits(), taxId.digits().substring(0, 6), wrongDigit, "none", "")) {
+            assertThat(withTaxId(other)).as(other).isEmpty();
+        }
+        assertThat(send(200, "director", get("/api/actors.csv?taxId=" + taxId.digits()), null))
+                .contains("Uno")
+                .doesNotContain("Otro");
+    }
+
+    private List<String> withTaxId(String taxId) {
+        return JsonPath.read(send(200, "director", get("/api/actors?taxId=" + taxId), null), "$.items[*].id");
+    }
+
+    @Test
+    void aPatchChangesOnlyTheFieldsThatItSends() {
+        TaxId taxId = taxId();
+        String created = send(201, "director", post("/api/actors"), firm("Hilos Andinos", taxId.toString()));
+        String path = "/api/actors/" + JsonPath.read(created, "$.id");
+
+        assertThat(patched(200, "director", path, "{'municipality':'Pereira'}"))
+                .containsEntry("municipality", "Pereira")
+                .containsEntry("name", "Hilos Andinos")
+                .containsEntry("taxId", taxId.toString())
+                .containsEntry("chainLinks", List.of("FINAL_GOODS", "DISTRIBUTION"));
+        assertThat(patched(200, "director", path, "{'municipality':null}").get("municipality"))
+                .isNull();
+        for (String invalid : List.of("{'name':null}", "{'nmae':null}", "{'kind':'MEDIA','size':'MICRO'}")) {
+            patched(422, "director", path, invalid);
+        }
+        patched(403, "auditor", path, "{'name':'Otro nombre'}");
+        patched(404, "director", "/api/actors/" + UUID.randomUUID(), "{}");
+        assertThat(patched(200, "director", path, "{'kind':'MEDIA','size':null}"))
+                .containsEntry("kind", "MEDIA")
+                .containsEntry("taxId", taxId.toString())
+                .containsEntry("chainLinks", List.of());
+    }
+
+    private Map<String, Object> patched(int status, String person, String path, String data) {
+        return JsonPath.read(send(status, person, patch(path), "{\"data\":" + data.replace('\'', '"') + "}"), "$");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.hito.organisation.register.web;
 
+import io.swagger.v3.oas.annotations.Parameter;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -17,7 +18,9 @@ public record AskedActors(
         @Nullable String kind,
         @Nullable String size,
         @Nullable String municipality,
-        @Nullable String initiative) {
+        @Nullable String initiative,
+        @Parameter(description = "The whole tax id, with or without dots and check digit. Finds at most one organisation")
+        @Nullable String taxId) {
 
     /** In the place of what cannot be an id of ours: nobody takes part there. */
     private static final UUID NOTHING = new UUID(0, 0);
@@ -28,7 +31,8 @@ public record AskedActors(
                 Constants.ifNamed(ActorKind.values(), text(kind)),
                 Constants.ifNamed(FirmSize.values(), text(size)),
                 text(municipality),
-                text(initiative).isEmpty() ? null : Ids.find(text(initiative)).orElse(NOTHING));
+                text(initiative).isEmpty() ? null : Ids.find(text(initiative)).orElse(NOTHING),
+                taxId);
     }
 
     /** What is asked for, for the record and for links. */
@@ -40,6 +44,10 @@ public record AskedActors(
         told.put("municipality", text(municipality));
         told.put("initiative", text(initiative));
         told.values().removeIf(String::isEmpty);
+        if (taxId != null) {
+            // An empty tax id matches nobody, so it stays.
+            told.put("taxId", text(taxId));
+        }
         return told;
     }
 

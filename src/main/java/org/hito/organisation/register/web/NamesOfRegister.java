@@ -33,7 +33,7 @@ class NamesOfRegister {
             @RequestParam(required = false) @Nullable ActorKind kind,
             @RequestParam(defaultValue = "false") boolean identified,
             Model model) {
-        RegisterFilter filter = new RegisterFilter(q, kind, null, "", null);
+        RegisterFilter filter = new RegisterFilter(q, kind);
         model.addAttribute(
                 "found",
                 organisations.page(filter, null, identified ? PageLimit.MAX : SHOWN).items().stream()
