@@ -79,6 +79,25 @@ class ExactDocumentTest {
     }
 
     @Test
+    void everyBodyWithAFixedFormDescribesItsFields() {
+        assertThat(operations.keySet())
+                .filteredOn(it -> operations.get(it).path("requestBody").toString().contains("/SentForm\""))
+                .as("the form of these depends on the record")
+                .containsExactlyInAnyOrder(
+                        "POST /api/firm/questions/{id}/answer",
+                        "POST /api/initiatives/{id}/dossier/{form}/correction",
+                        "POST /api/tasks/{id}/complete",
+                        "PUT /api/forms/{formId}/draft",
+                        "PUT /api/rounds/{id}/ballot",
+                        "PUT /api/tasks/{id}/draft");
+        assertThat(operations.get("PATCH /api/actors/{id}").toString()).contains("/RegisterActorFormBody");
+        JsonNode fields = schemas.at("/RegisterActorFormData/properties");
+        assertThat(fields.at("/name/type").asString()).isEqualTo("string");
+        assertThat(fields.at("/kind/description").asString()).contains("Required", "`FIRM`");
+        assertThat(fields.at("/chainLinks/items/type").asString()).isEqualTo("string");
+    }
+
+    @Test
     void noSchemaIsEmpty() {
         assertThat(schemas.propertyNames())
                 .filteredOn(it -> schemas.path(it).isEmpty())
