@@ -27,7 +27,7 @@ public record Cursor(List<String> parts) {
         try {
             String text = new String(Base64.getUrlDecoder().decode(encoded), StandardCharsets.UTF_8);
             List<String> found = List.of(text.split(SEPARATOR, -1));
-            if (found.size() == parts) {
+            if (found.size() == parts && text.indexOf(0) < 0) {
                 return new Cursor(found);
             }
         } catch (IllegalArgumentException e) {
@@ -51,15 +51,23 @@ public record Cursor(List<String> parts) {
     }
 
     public Instant instant(int index) {
-        return read(index, Instant::parse);
+        return read(index, it -> Instant.parse(withFourDigitYear(it)));
     }
 
     public LocalDate day(int index) {
-        return read(index, LocalDate::parse);
+        return read(index, it -> LocalDate.parse(withFourDigitYear(it)));
     }
 
     public long number(int index) {
         return read(index, Long::parseLong);
+    }
+
+    /** Java reads years that the database cannot store. They begin with a sign. */
+    private static String withFourDigitYear(String date) {
+        if (date.startsWith("+") || date.startsWith("-")) {
+            throw new BadInput("problem.bad-cursor");
+        }
+        return date;
     }
 
     private <T> T read(int index, Function<String, T> as) {

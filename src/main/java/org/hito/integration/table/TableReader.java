@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.record.KnownDifferences;
@@ -45,6 +46,9 @@ public class TableReader {
     static final String WARNING = "integrityWarning";
 
     private static final int BATCH_SIZE = 1_000;
+
+    /** Every key is a UUID. A text key can continue with further parts. */
+    private static final Pattern KEY = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}(-[\\w-]+)?");
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
@@ -176,7 +180,7 @@ public class TableReader {
     }
 
     private static Object key(LiveTable table, Cursor cursor) {
-        if (cursor.part(0).chars().anyMatch(Character::isISOControl)) {
+        if (!KEY.matcher(cursor.part(0)).matches()) {
             throw new BadInput("problem.bad-cursor");
         }
         return table.hasTextKey() ? cursor.part(0) : cursor.id(0);

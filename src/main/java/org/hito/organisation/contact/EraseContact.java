@@ -25,6 +25,7 @@ import org.hito.platform.StateMoved;
         summary = "Erase a contact's personal data; the fact that somebody consented stays verifiable",
         page = "/contacts/{id}/erase",
         operation = "contact_erase",
+        query = "ground",
         notice = "actor.contact.erased")
 @Irreversible("confirm.erase")
 public class EraseContact implements ButtonCommand<EraseContact.Request, Contact>, SubjectLoader<EraseContact.Request> {

@@ -89,7 +89,7 @@ final class Problems {
         if (failure instanceof HttpMessageNotReadableException unreadable) {
             return unreadable.getMostSpecificCause() instanceof ProblemException refusal
                     ? Problem.of(refusal)
-                    : Problem.of("malformed", 400);
+                    : BindingProblems.ofBody(unreadable);
         }
         if (failure instanceof StackOverflowError) {
             return Problem.of("malformed", 400);
@@ -99,6 +99,10 @@ final class Problems {
         }
         if (failure instanceof InvalidParameterException parameter) {
             return ofStatus(parameter.getErrorCode() == 413 ? 413 : 400);
+        }
+        Problem named = BindingProblems.ofParameter(failure);
+        if (named != null) {
+            return named;
         }
         if (failure instanceof TypeMismatchException
                 || failure instanceof MultipartException

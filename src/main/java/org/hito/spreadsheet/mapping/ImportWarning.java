@@ -1,6 +1,7 @@
 package org.hito.spreadsheet.mapping;
 
 import java.util.List;
+import org.hito.platform.ApiWarning;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,4 +21,10 @@ public record ImportWarning(
         List<String> columns,
         List<Integer> rows,
         @Nullable String question,
-        List<String> options) {}
+        List<String> options) {
+
+    /** Lets a warning about the request appear among those about the file. */
+    public static ImportWarning from(ApiWarning warning) {
+        return new ImportWarning(warning.code(), warning.text(), null, List.of(), List.of(), null, List.of());
+    }
+}

@@ -8,6 +8,7 @@ import org.hito.command.SentForm;
 import org.hito.creation.dossier.Corrections;
 import org.hito.form.FormDefinition;
 import org.hito.platform.Ids;
+import org.hito.platform.WithoutWarnings;
 import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.TaskForms;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -26,6 +27,7 @@ class CorrectionApi {
     /** @param data the answers that stand */
     record CorrectionForm(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {}
 
+    @WithoutWarnings
     record CorrectionResult(boolean corrected) {}
 
     private final Corrections corrections;

@@ -10,6 +10,7 @@ import org.hito.form.FormDefinition;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
+import org.hito.platform.WithoutWarnings;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.platform.past.Timeless;
 import org.hito.workflow.task.CompleteTask;
@@ -43,6 +44,7 @@ class TaskApi {
         }
     }
 
+    @WithoutWarnings
     record TaskCompletion(boolean completed) {}
 
     private final MyTasks tasks;

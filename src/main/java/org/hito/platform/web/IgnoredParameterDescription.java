@@ -1,0 +1,69 @@
+package org.hito.platform.web;
+
+import io.swagger.v3.oas.models.Components;
+import io.swagger.v3.oas.models.OpenAPI;
+import io.swagger.v3.oas.models.headers.Header;
+import io.swagger.v3.oas.models.media.ArraySchema;
+import io.swagger.v3.oas.models.media.JsonSchema;
+import io.swagger.v3.oas.models.media.MediaType;
+import io.swagger.v3.oas.models.media.ObjectSchema;
+import io.swagger.v3.oas.models.media.Schema;
+import io.swagger.v3.oas.models.media.StringSchema;
+import io.swagger.v3.oas.models.responses.ApiResponse;
+import java.util.List;
+import org.hito.platform.WithoutWarnings;
+import org.hito.platform.openapi.SchemaClasses;
+import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
+import org.springframework.stereotype.Component;
+
+/** Describes the header and the warnings of {@link LenientRoutes} in the OpenAPI document. */
+@Component
+class IgnoredParameterDescription implements GlobalOpenApiCustomizer {
+
+    private static final String WARNING = "ApiWarning";
+
+    @Override
+    public void customise(OpenAPI document) {
+        Components components = document.getComponents();
+        components.addHeaders(
+                UnknownParameters.HEADER,
+                new Header()
+                        .description("The query parameters that this operation does not know, separated by commas")
+                        .schema(new StringSchema()));
+        components.addSchemas(
+                WARNING,
+                new ObjectSchema()
+                        .addProperty("code", new StringSchema().description("IGNORED_PARAMETER; more may be added"))
+                        .addProperty("text", new StringSchema())
+                        .required(List.of("code", "text")));
+        document.getPaths().forEach((path, item) -> item.readOperationsMap().forEach((method, operation) -> {
+            if (LenientRoutes.contains(method.name(), path)) {
+                operation.getResponses().forEach((status, response) -> {
+                    if (status.startsWith("2")) {
+                        describe(response, components);
+                    }
+                });
+            }
+        }));
+    }
+
+    private static void describe(ApiResponse response, Components components) {
+        response.addHeaderObject(UnknownParameters.HEADER, new Header().$ref(UnknownParameters.HEADER));
+        MediaType json = response.getContent() == null ? null : response.getContent().get("application/json");
+        if (json == null || json.getSchema() == null || json.getSchema().get$ref() == null) {
+            return;
+        }
+        String name = SchemaClasses.referencedName(json.getSchema());
+        Schema<?> body = components.getSchemas().get(name);
+        if (body != null
+                && SchemaClasses.named(name).stream().noneMatch(it -> it.isAnnotationPresent(WithoutWarnings.class))
+                && body.getProperties() != null
+                && !body.getProperties().containsKey(IgnoredParameterWarnings.FIELD)) {
+            body.addProperty(
+                    IgnoredParameterWarnings.FIELD,
+                    new ArraySchema()
+                            .items(new JsonSchema().$ref(WARNING))
+                            .description("Present if a query parameter was ignored"));
+        }
+    }
+}

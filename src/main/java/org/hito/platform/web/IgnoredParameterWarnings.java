@@ -1,0 +1,83 @@
+package org.hito.platform.web;
+
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import org.hito.platform.ApiWarning;
+import org.hito.platform.WithoutWarnings;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.convert.ConversionService;
+import org.springframework.core.convert.support.DefaultConversionService;
+import org.springframework.http.MediaType;
+import org.springframework.http.converter.HttpMessageConverter;
+import org.springframework.http.server.ServerHttpRequest;
+import org.springframework.http.server.ServerHttpResponse;
+import org.springframework.web.bind.annotation.ControllerAdvice;
+import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Adds a warning to the JSON response for each parameter that {@link UnknownParameters} has reported. */
+@ControllerAdvice
+@Order(-1) // before other advice turns the record into a JSON tree
+class IgnoredParameterWarnings implements ResponseBodyAdvice<Object> {
+
+    static final String FIELD = "warnings";
+
+    private final JsonMapper json;
+    private final MessageSource texts;
+
+    IgnoredParameterWarnings(JsonMapper json, MessageSource texts) {
+        this.json = json;
+        this.texts = texts;
+    }
+
+    @Override
+    public boolean supports(MethodParameter method, Class<? extends HttpMessageConverter<?>> converter) {
+        return true;
+    }
+
+    @Override
+    public @Nullable Object beforeBodyWrite(
+            @Nullable Object body,
+            MethodParameter method,
+            MediaType type,
+            Class<? extends HttpMessageConverter<?>> converter,
+            ServerHttpRequest request,
+            ServerHttpResponse response) {
+        List<?> ignored = UnknownParameters.ignored(request);
+        if (ignored.isEmpty() || !(body instanceof Record) || body.getClass().isAnnotationPresent(WithoutWarnings.class)) {
+            return body;
+        }
+        Class<?> warningType = warningType(body.getClass());
+        ConversionService conversions = DefaultConversionService.getSharedInstance();
+        JsonNode tree = json.valueToTree(body);
+        if (!(tree instanceof ObjectNode object) || !conversions.canConvert(ApiWarning.class, warningType)) {
+            return body;
+        }
+        for (Object name : ignored) {
+            String text =
+                    texts.getMessage("problem.parameter-ignored", new Object[] {name}, LocaleContextHolder.getLocale());
+            JsonNode warning =
+                    json.valueToTree(conversions.convert(new ApiWarning("IGNORED_PARAMETER", text), warningType));
+            object.withArrayProperty(FIELD).add(warning);
+        }
+        return object;
+    }
+
+    private static Class<?> warningType(Class<?> response) {
+        for (RecordComponent component : response.getRecordComponents()) {
+            if (component.getName().equals(FIELD)) {
+                return ResolvableType.forType(component.getGenericType())
+                        .getGeneric()
+                        .toClass();
+            }
+        }
+        return ApiWarning.class;
+    }
+}
