@@ -6,4 +6,8 @@ package org.hito.platform;
  *
  * @param code a stable constant; more may be added
  */
-public record ApiWarning(String code, String text) {}
+public record ApiWarning(String code, String text) {
+
+    /** The field of a response that lists them. */
+    public static final String FIELD = "warnings";
+}

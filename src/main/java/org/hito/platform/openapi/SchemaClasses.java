@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Remembers the record class behind each named schema. */
 @Component
-public class SchemaClasses implements ModelConverter {
+class SchemaClasses implements ModelConverter {
 
     /** Static, because Swagger has one chain of converters for the whole JVM. */
     private static final Map<String, Set<Class<?>>> BY_NAME = new ConcurrentHashMap<>();
@@ -46,11 +46,11 @@ public class SchemaClasses implements ModelConverter {
     }
 
     /** Empty for a schema that is written by hand. Records with the same fields can share a name. */
-    public static Set<Class<?>> named(String name) {
+    static Set<Class<?>> named(String name) {
         return BY_NAME.getOrDefault(name, Set.of());
     }
 
-    public static String referencedName(Schema<?> reference) {
+    static String referencedName(Schema<?> reference) {
         return reference.get$ref().substring(Components.COMPONENTS_SCHEMAS_REF.length());
     }
 }

@@ -27,8 +27,6 @@ import tools.jackson.databind.node.ObjectNode;
 @Order(-1) // before other advice turns the record into a JSON tree
 class IgnoredParameterWarnings implements ResponseBodyAdvice<Object> {
 
-    static final String FIELD = "warnings";
-
     private final JsonMapper json;
     private final MessageSource texts;
 
@@ -65,14 +63,14 @@ class IgnoredParameterWarnings implements ResponseBodyAdvice<Object> {
                     texts.getMessage("problem.parameter-ignored", new Object[] {name}, LocaleContextHolder.getLocale());
             JsonNode warning =
                     json.valueToTree(conversions.convert(new ApiWarning("IGNORED_PARAMETER", text), warningType));
-            object.withArrayProperty(FIELD).add(warning);
+            object.withArrayProperty(ApiWarning.FIELD).add(warning);
         }
         return object;
     }
 
     private static Class<?> warningType(Class<?> response) {
         for (RecordComponent component : response.getRecordComponents()) {
-            if (component.getName().equals(FIELD)) {
+            if (component.getName().equals(ApiWarning.FIELD)) {
                 return ResolvableType.forType(component.getGenericType())
                         .getGeneric()
                         .toClass();

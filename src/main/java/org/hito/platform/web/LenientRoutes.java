@@ -11,14 +11,17 @@ import org.springframework.core.io.ClassPathResource;
  * The API routes that were released before Hito rejected unknown query parameters. They ignore and report such parameters. The list
  * never grows.
  */
-final class LenientRoutes {
+public final class LenientRoutes {
+
+    /** The response header that names the ignored parameters. */
+    public static final String HEADER = "Hito-Ignored-Parameters";
 
     private static final Set<String> ROUTES = read();
 
     private LenientRoutes() {}
 
     /** @param path the template, such as {@code /api/actors/{id}} */
-    static boolean contains(String method, String path) {
+    public static boolean contains(String method, String path) {
         return ROUTES.contains((method.equals("HEAD") ? "GET" : method) + " " + path);
     }
 

@@ -42,7 +42,7 @@ class ParameterValues implements HandlerInterceptor, WebMvcConfigurer {
             names.addAll(HandlerParameters.declaredBy(method));
             for (String name : names) {
                 for (String value : Objects.requireNonNullElse(request.getParameterValues(name), new String[0])) {
-                    check(name, value);
+                    check(name, Objects.toString(value, ""));
                 }
             }
         }

@@ -21,8 +21,6 @@ import org.springframework.web.util.UriUtils;
 @Component
 class UnknownParameters implements HandlerInterceptor, WebMvcConfigurer {
 
-    static final String HEADER = "Hito-Ignored-Parameters";
-
     private static final String IGNORED = UnknownParameters.class.getName() + ".ignored";
 
     /** These limits keep the header below the size that servers and proxies accept. */
@@ -58,7 +56,7 @@ class UnknownParameters implements HandlerInterceptor, WebMvcConfigurer {
         if (!LenientRoutes.contains(request.getMethod(), route)) {
             throw new BadInput("problem.parameters-unknown", String.join(", ", unknown));
         }
-        response.setHeader(HEADER, String.join(", ", unknown));
+        response.setHeader(LenientRoutes.HEADER, String.join(", ", unknown));
         request.setAttribute(IGNORED, unknown);
         return true;
     }

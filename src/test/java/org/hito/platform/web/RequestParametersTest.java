@@ -61,9 +61,9 @@ class RequestParametersTest {
             MockHttpServletResponse warned =
                     send(stage.director(), get(URI.create(path + "?nit=1&lang=en&a%C3%B1o%2C&nit=2")));
 
-            assertThat(plain.getHeader(UnknownParameters.HEADER)).isNull();
+            assertThat(plain.getHeader(LenientRoutes.HEADER)).isNull();
             assertThat(warned.getStatus()).isEqualTo(200);
-            assertThat(warned.getHeader(UnknownParameters.HEADER)).isEqualTo("nit, a%C3%B1o%2C");
+            assertThat(warned.getHeader(LenientRoutes.HEADER)).isEqualTo("nit, a%C3%B1o%2C");
             ObjectNode body = (ObjectNode) body(warned);
             JsonNode warnings = body.remove("warnings");
             assertThat(warnings.findValuesAsString("code")).containsExactly("IGNORED_PARAMETER", "IGNORED_PARAMETER");
@@ -89,13 +89,13 @@ class RequestParametersTest {
                         .with(as.person(director)))
                 .andReturn()
                 .getResponse();
-        assertThat(read.getHeader(UnknownParameters.HEADER)).isEqualTo("hoja");
+        assertThat(read.getHeader(LenientRoutes.HEADER)).isEqualTo("hoja");
         assertThat(body(read).path("warnings"))
                 .filteredOn(it -> it.path("code").asString().equals("IGNORED_PARAMETER"))
                 .singleElement()
                 .matches(it -> it.path("rows").isArray(), "has the shape of an import warning");
 
-        assertThat(send(director, get("/api/actors.csv?excel=true&limit=5")).getHeader(UnknownParameters.HEADER))
+        assertThat(send(director, get("/api/actors.csv?excel=true&limit=5")).getHeader(LenientRoutes.HEADER))
                 .isEqualTo("limit");
     }
 
@@ -222,7 +222,7 @@ class RequestParametersTest {
         UUID admin = as.view("admin").id();
         assertThat(detail(send(
                         admin,
-                        post("/api/people").contentType("application/json").content("{\"roles\":[\"CHAIR\",{}]}"))))
+                        post("/api/people").contentType("application/json").content("{\"roles\":[\"DIRECTOR\",{}]}"))))
                 .contains("«roles[1]»");
         assertThat(detail(send(
                         admin,

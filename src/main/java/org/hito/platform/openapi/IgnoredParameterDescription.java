@@ -1,4 +1,4 @@
-package org.hito.platform.web;
+package org.hito.platform.openapi;
 
 import io.swagger.v3.oas.models.Components;
 import io.swagger.v3.oas.models.OpenAPI;
@@ -11,8 +11,9 @@ import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.responses.ApiResponse;
 import java.util.List;
+import org.hito.platform.ApiWarning;
 import org.hito.platform.WithoutWarnings;
-import org.hito.platform.openapi.SchemaClasses;
+import org.hito.platform.web.LenientRoutes;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 import org.springframework.stereotype.Component;
 
@@ -26,7 +27,7 @@ class IgnoredParameterDescription implements GlobalOpenApiCustomizer {
     public void customise(OpenAPI document) {
         Components components = document.getComponents();
         components.addHeaders(
-                UnknownParameters.HEADER,
+                LenientRoutes.HEADER,
                 new Header()
                         .description("The query parameters that this operation does not know, separated by commas")
                         .schema(new StringSchema()));
@@ -48,7 +49,7 @@ class IgnoredParameterDescription implements GlobalOpenApiCustomizer {
     }
 
     private static void describe(ApiResponse response, Components components) {
-        response.addHeaderObject(UnknownParameters.HEADER, new Header().$ref(UnknownParameters.HEADER));
+        response.addHeaderObject(LenientRoutes.HEADER, new Header().$ref(LenientRoutes.HEADER));
         MediaType json = response.getContent() == null ? null : response.getContent().get("application/json");
         if (json == null || json.getSchema() == null || json.getSchema().get$ref() == null) {
             return;
@@ -58,9 +59,9 @@ class IgnoredParameterDescription implements GlobalOpenApiCustomizer {
         if (body != null
                 && SchemaClasses.named(name).stream().noneMatch(it -> it.isAnnotationPresent(WithoutWarnings.class))
                 && body.getProperties() != null
-                && !body.getProperties().containsKey(IgnoredParameterWarnings.FIELD)) {
+                && !body.getProperties().containsKey(ApiWarning.FIELD)) {
             body.addProperty(
-                    IgnoredParameterWarnings.FIELD,
+                    ApiWarning.FIELD,
                     new ArraySchema()
                             .items(new JsonSchema().$ref(WARNING))
                             .description("Present if a query parameter was ignored"));
