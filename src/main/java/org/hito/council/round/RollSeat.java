@@ -130,7 +130,12 @@ public record RollSeat(
     }
 
     boolean isHeldTodayBy(UUID person) {
-        return person.equals(today == null ? holder : today.holder());
+        return person.equals(holderToday());
+    }
+
+    @Nullable
+    UUID holderToday() {
+        return today == null ? holder : today.holder();
     }
 
     /** The chair's powers belong to today's chair. The ballot that breaks a tie stays with {@link #position}. */

@@ -180,7 +180,12 @@ public final class Round {
 
     /** Leave to speak for a seat that one holds or stands in for: one that may vote, while ballots are taken. */
     Permission hears(UUID person, Instant now) {
-        return seated(person)
+        return seated(person).and(running(now));
+    }
+
+    /** The round is open and its deadline has not passed. */
+    Permission running(Instant now) {
+        return Permission.granted()
                 .unless(!open(), () -> new StateMoved("problem.round-closed"))
                 .unless(isOver(now), () -> new StateMoved("problem.round-over"));
     }
@@ -500,6 +505,11 @@ public final class Round {
         if (end.outcome() != Outcome.APPROVED_WITH_CONDITIONS) {
             return List.of();
         }
+        return proposedConditions();
+    }
+
+    /** The conditions of the counted ballots, open or secret, whether or not they were adopted. */
+    public List<Condition> proposedConditions() {
         Stream<Said> counted = secretVotes == null
                 ? roll.stream().map(RollSeat::counted).filter(Objects::nonNull).map(Ballot::said)
                 : secretVotes.votes().stream();

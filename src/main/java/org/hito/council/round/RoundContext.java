@@ -36,6 +36,11 @@ public record RoundContext(Round round, RoundStanding reader) {
     }
 
     /** The round is open and its deadline has not passed. */
+    Permission whileRunning() {
+        return reader.worked(round, round.running(reader.now()));
+    }
+
+    /** Like {@link #whileRunning}, for a user who may vote. */
     public Permission whileVoting() {
         return reader.worked(round, round.hears(reader.person(), reader.now()));
     }

@@ -82,7 +82,7 @@ public class RuleOnRecusal
     public Permission precondition(ClaimOnRound subject) {
         return subject.find()
                 .map(it -> subject.context()
-                        .whileVoting()
+                        .whileRunning()
                         .unless(
                                 !it.claim().open() || it.seat().recused(),
                                 () -> StateMoved.slip("problem.claim-ruled")))

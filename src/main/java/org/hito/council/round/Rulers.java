@@ -1,10 +1,11 @@
 package org.hito.council.round;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.council.body.Position;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Who rules on a claim: the chair or, if the chair claims or is concerned, the next seat in order. At a session, that
@@ -13,24 +14,33 @@ import org.hito.council.body.Position;
 final class Rulers {
 
     private static final Comparator<RollSeat> PRECEDENCE = Comparator.comparing(
-                    (RollSeat seat) -> seat.position() != Position.CHAIR)
+                    (RollSeat seat) -> !seat.chairsToday())
             .thenComparing(RollSeat::ordinal);
 
     private Rulers() {}
 
     static Optional<UUID> on(RoundContext context, RollSeat concerned, UUID claimant) {
-        Stream<RollSeat> impartial = context.round().roll().stream()
-                .filter(RollSeat::mayVote)
-                .filter(seat -> !seat.seat().equals(concerned.seat()) && !seat.isOf(claimant))
-                .sorted(PRECEDENCE);
-        Room room = context.reader().room(context.round()).orElse(null);
+        Round round = context.round();
+        Room room = context.reader().room(round).orElse(null);
+        List<RollSeat> uninvolved = round.roll().stream()
+                .filter(seat -> !seat.recused() && !seat.seat().equals(concerned.seat()) && !seat.isOf(claimant))
+                .sorted(PRECEDENCE)
+                .toList();
+        // The chair rules even if a predecessor cast the seat's ballot.
+        return uninvolved.stream()
+                .flatMap(seat -> Stream.ofNullable(seat.holderToday())
+                        .filter(it -> room == null ? seat.chairsToday() : it.equals(room.chair())))
+                .filter(it -> round.isImpartial(it) && !it.equals(claimant) && !concerned.isOf(it))
+                .findFirst()
+                .or(() -> firstVoter(uninvolved.stream().filter(RollSeat::mayVote), room));
+    }
+
+    private static Optional<UUID> firstVoter(Stream<RollSeat> seats, @Nullable Room room) {
         if (room == null) {
-            return impartial.filter(RollSeat::holderSits).findFirst().map(RollSeat::holder);
+            return seats.filter(RollSeat::holderSits).findFirst().map(RollSeat::holder);
         }
-        return impartial
-                .filter(RollSeat::attending)
-                .flatMap(seat ->
-                        Stream.ofNullable(room.sitting().get(seat.seat())).filter(seat::admits))
+        return seats.filter(RollSeat::attending)
+                .flatMap(seat -> Stream.ofNullable(room.sitting().get(seat.seat())).filter(seat::admits))
                 .min(Comparator.comparing(person -> !person.equals(room.chair())));
     }
 }

@@ -117,6 +117,24 @@ class SeatChangeDuringVoteTest {
     }
 
     @Test
+    void the_successor_of_a_chair_who_has_voted_rules_on_a_claim() {
+        scene.vote(council, 0, Vote.APPROVE);
+        UUID successor = replace(0);
+        client.ok(
+                council.members().get(1),
+                post(round + "/recusals"),
+                "{\"seat\":\"%s\",\"grounds\":\"Es proveedor\"}".formatted(council.seats().get(2)));
+        String ruling = round + "/recusals/" + scene.last(council).roll().get(2).claims().get(0).id() + "/ruling";
+        String upheld = "{\"ruling\":\"UPHELD\",\"grounds\":\"Lo es\"}";
+
+        client.refused(403, council.chair(), post(ruling), upheld);
+        client.refused(403, council.members().get(3), post(ruling), upheld);
+        client.ok(successor, post(ruling), upheld);
+
+        assertThat(scene.last(council).roll().get(2).recused()).isTrue();
+    }
+
+    @Test
     void a_member_who_moves_to_another_seat_does_not_vote_twice() {
         UUID member = council.members().get(1);
         scene.vote(council, 1, Vote.APPROVE);
