@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a member needs to know before voting, in the reader's language and limited to what the reader may see.
  *
- * @param summary amounts, risks, the advisers' opinion and the initiative's status, short enough for one page
+ * @param summary amounts, gaps, risks, the advisers' opinion and the initiative's status, short enough for one page
  * @param followUp the remarks and conditions of the previous decision, in full
  * @param changes the differences from the previous submission; null if there is none to compare with
  */

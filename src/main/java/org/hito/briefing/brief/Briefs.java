@@ -69,6 +69,7 @@ public class Briefs {
         }
         List<Section> summary = List.of(
                 section("brief.amounts", amounts),
+                new Section(texts.get("brief.gaps"), facts.map(Facts::gaps).orElse(List.of())),
                 section("brief.risks", facts.map(this::risks).orElse(List.of())),
                 section(
                         "brief.opinion",

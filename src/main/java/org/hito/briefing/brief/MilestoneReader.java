@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.briefing.brief.Brief.Line;
@@ -82,9 +83,32 @@ class MilestoneReader implements SubmissionReader {
         FrozenDossier earlier = submitted.size() > 1 ? submitted.get(submitted.size() - 2) : null;
         return Optional.of(new Facts(
                 List.of(),
+                gaps(content),
                 risks(content),
                 it -> it.phase() == item.phase(),
                 earlier != null && rounds.papersOpen(earlier.item()) ? compare(earlier, content) : null));
+    }
+
+    /** The gaps as the director justified them or, without that step, the findings of the failed checks. */
+    private List<Line> gaps(JsonNode dossier) {
+        List<JsonNode> failed = dossier.path("checks")
+                .valueStream()
+                .filter(it -> !it.path("met").asBoolean(true))
+                .toList();
+        List<Line> justified = data(steps(dossier), "justify-gaps")
+                .path("gaps")
+                .valueStream()
+                .map(it -> Line.of(it.path("gap").asString("")))
+                .toList();
+        if (!failed.isEmpty() && !justified.isEmpty()) {
+            return justified;
+        }
+        return failed.stream()
+                .flatMap(it -> it.path("reasons").valueStream())
+                .map(it -> it.asString(""))
+                .map(key -> Line.of(
+                        Objects.requireNonNull(messages.getMessage(key, null, key, LocaleContextHolder.getLocale()))))
+                .toList();
     }
 
     private List<Line> risks(JsonNode dossier) {

@@ -59,9 +59,7 @@ class PreviousDecision {
         if (!adopted.isEmpty()) {
             return adopted;
         }
-        return round.roll().stream()
-                .flatMap(seat -> Stream.ofNullable(seat.counted()))
-                .flatMap(ballot -> ballot.conditions().stream())
+        return round.proposedConditions().stream()
                 .map(it -> Line.of(texts.get("brief.condition.proposed"), it.text()))
                 .distinct()
                 .toList();

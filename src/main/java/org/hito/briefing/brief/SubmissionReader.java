@@ -15,15 +15,21 @@ import org.jspecify.annotations.Nullable;
 interface SubmissionReader {
 
     /**
+     * @param gaps what the method checks found missing
      * @param risks the most serious first
      * @param consultation selects the consultations of the advisers that concern this submission
      * @param previous null for a first submission, and if the reader is recused from the previous one
      */
     record Facts(
-            List<Line> amounts,
-            List<Line> risks,
+            List<Line> amounts, List<Line> gaps, List<Line> risks,
             Predicate<OpinionRequest> consultation,
-            @Nullable Previous previous) {}
+            @Nullable Previous previous) {
+
+        /** For a matter without method checks. */
+        Facts(List<Line> amounts, List<Line> risks, Predicate<OpinionRequest> consultation, @Nullable Previous previous) {
+            this(amounts, List.of(), risks, consultation, previous);
+        }
+    }
 
     /** @param answers the council's remarks with the team's answers; empty if the process collects no answers */
     record Previous(UUID item, List<Change> changes, List<Line> answers) {}

@@ -107,9 +107,9 @@ public class MeetingPack {
             entries.add(new Entry(null, title, "", pages(chapters)));
             chapters.add(List.of(files.add(title, printer.print(session, "advisory", title, annex.get()))));
         }
-        PdfPart cover = cover(new Cover(session, body.name(), entries, 2), files);
+        PdfPart cover = cover(new Cover(session, body.nameAt(session.ended()), entries, 2), files);
         if (cover.pages() > 1) {
-            cover = cover(new Cover(session, body.name(), entries, cover.pages() + 1), files);
+            cover = cover(new Cover(session, body.nameAt(session.ended()), entries, cover.pages() + 1), files);
         }
         binder.bind(cover, chapters, target);
     }

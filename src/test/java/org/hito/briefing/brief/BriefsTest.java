@@ -51,6 +51,19 @@ class BriefsTest {
                         "id=\"ballot\"");
     }
 
+    @Test
+    void theBriefNamesTheGapsThatTheChecksFound() {
+        CreationScene.Stage stage = scene.registered();
+        scene.workUntilNothingWaits(stage);
+
+        assertThat(brief(stage).summary())
+                .flatExtracting(Brief.Section::lines)
+                .extracting(Brief.Line::text)
+                .contains(
+                        "No hay entidades públicas en el registro de actores.",
+                        "No hay instituciones académicas en el registro de actores.");
+    }
+
     private void submit(CreationScene.Stage stage, String request) {
         scene.workUntil(stage, SUBMIT);
         scene.workOn(stage, SUBMIT, data -> data.put("request", request));
