@@ -42,6 +42,7 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
     private final BodyTrail trail;
     private final CurrentActor currentActor;
     private final Clock clock;
+    private final CouncilChangeNotices notices;
 
     ChangeRule(
             Administration administration,
@@ -50,7 +51,7 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
             CommunityCalendar calendar,
             BodyTrail trail,
             CurrentActor currentActor,
-            Clock clock) {
+            Clock clock, CouncilChangeNotices notices) {
         this.administration = administration;
         this.table = table;
         this.versions = versions;
@@ -58,6 +59,7 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
         this.trail = trail;
         this.currentActor = currentActor;
         this.clock = clock;
+        this.notices = notices;
     }
 
     /** @param from first day on which rounds open by it, today if left out */
@@ -131,6 +133,7 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
         RuleVersion next = new RuleVersion(id, before.version() + 1, from, rule, currentActor.person(), now);
         versions.add(next);
         trail.ruleChanged(body, before.rule(), next);
+        notices.ruleChanged(body, from);
         return next;
     }
 }

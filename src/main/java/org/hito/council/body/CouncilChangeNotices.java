@@ -1,5 +1,6 @@
 package org.hito.council.body;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,7 +15,7 @@ import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Notifies both councils when one takes the place of the other. */
+/** Notifies both councils when one takes the place of the other, and a council when its rule changes. */
 @Component
 class CouncilChangeNotices {
 
@@ -45,5 +46,15 @@ class CouncilChangeNotices {
         String event = initiative == null ? "council.community-council-changed" : "council.initiative-moved";
         // Not linked to the initiative, which the former council no longer sees.
         notices.put(recipients, grounds == null ? event : event + ".grounds", arguments, null);
+    }
+
+    void ruleChanged(Body body, LocalDate from) {
+        notices.put(
+                Stream.of("chair", "member", "substitute")
+                        .map(role -> Notices.key(role, body.id()))
+                        .toList(),
+                "council.rule-changed",
+                Map.of("council", body.name(), "from", from.toString(), "path", "/bodies/" + body.id() + "#rule-title"),
+                null);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.council.body.BodyNames;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -25,13 +26,14 @@ class ConditionTable {
             """
             SELECT c.id, c.round, c.item, c.text, c.due, c.owner, c.status, c.set_at, c.grounds, c.extensions, c.settled_at,
               CASE WHEN c.settled_at IS NOT NULL THEN c.settled_by END AS settled_by,
-              i.kind, i.title, i.body, b.name AS body_name, i.initiative, i.phase, c.lapsed_at AS lapsed,
+              i.kind, i.title, i.body, %s AS body_name, i.initiative, i.phase, c.lapsed_at AS lapsed,
               e.text AS evidence_text, e.by AS evidence_by, e.at AS evidence_at, e.documents AS evidence_documents,
               (SELECT m.item FROM council_condition_motion m WHERE m.condition = c.id AND m.settled_at IS NULL) AS motion
             FROM council_condition c JOIN council_item i ON i.id = c.item JOIN council_body b ON b.id = i.body
             LEFT JOIN LATERAL (SELECT c.shown AS text, c.shown_by AS by, c.shown_at AS at, c.evidence AS documents
               WHERE c.shown IS NOT NULL AND c.shown_by IS NOT NULL AND c.shown_at IS NOT NULL) e ON true
-            """;
+            """
+                    .formatted(BodyNames.at("c.set_at"));
 
     /** Those about which somebody still has to do something, see {@link FollowedCondition#asked}. */
     static final String ASKED = "(c.status IN ('OPEN', 'SHOWN') OR c.status = 'LAPSED' AND i.kind = 'PROJECT')";

@@ -1,5 +1,6 @@
 package org.hito.council.decision;
 
+import org.hito.council.body.BodyNames;
 import org.hito.council.item.ReaderScope;
 import org.hito.platform.Rows;
 
@@ -12,8 +13,10 @@ final class DecisionRows {
             """
             SELECT r.id, r.number, r.outcome, r.closed_at AS decided_at, r.ended_by, r.in_session, r.second_call,
               i.id AS item, i.kind, i.title, i.phase, i.submission, i.body,
-              coalesce((SELECT former.name FROM json_to_recordset(b.former_names::json) AS former (name text, until timestamptz)
-                WHERE former.until >= r.closed_at ORDER BY former.until LIMIT 1), b.name) AS body_name,
+              """
+                    + BodyNames.at("r.closed_at")
+                    + " AS body_name, "
+                    + """
               n.id AS initiative_id, n.reference AS initiative_reference, n.name AS initiative_name,
               i.choice IS NOT NULL AS choosing, roll.seats, roll.recused, roll.papers_closed, votes.*, conditions.*,
               w.due AS review_due, w.grounds AS review_grounds, w.set_by AS review_by, w.set_at AS review_at,

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
@@ -79,7 +80,7 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
     private List<OpinionView> of(List<OpinionRequest> requests, OpinionStanding reader) {
         Map<UUID, String> about = initiatives.names(
                 requests.stream().map(OpinionRequest::initiative).collect(Collectors.toSet()));
-        Map<UUID, String> asked = bodies.all().stream().collect(Collectors.toMap(Body::id, Body::name));
+        Map<UUID, Body> asked = bodies.all().stream().collect(Collectors.toMap(Body::id, Function.identity()));
         Map<UUID, PersonView> known = people.all(requests.stream()
                 .flatMap(it -> it.advisers().stream())
                 .map(Adviser::person)
@@ -88,7 +89,7 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
         return requests.stream()
                 .map(it -> view(
                         it,
-                        new RoundView.Named(it.body(), Objects.requireNonNull(asked.get(it.body()))),
+                        new RoundView.Named(it.body(), Objects.requireNonNull(asked.get(it.body())).nameAt(it.end() == null ? null : it.end().at())),
                         new RoundView.Named(it.initiative(), Objects.requireNonNull(about.get(it.initiative()))),
                         heads.getOrDefault(it.id(), 0),
                         known,
