@@ -67,7 +67,7 @@ class RoundNews {
                                         .find(initiative)
                                         .map(Initiative::name)
                                         .orElse(null))
-                .with("body", bodies.get(item.body()).name())
+                .with("body", bodies.get(item.body()).nameAt(round.end().at()))
                 .with(
                         "ballot",
                         round.secret()

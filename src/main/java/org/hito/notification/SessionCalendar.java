@@ -35,7 +35,7 @@ public class SessionCalendar {
     /** One and the same from the first invitation to the end, whatever changes. */
     CalendarEntry entry(Session session) {
         boolean cancelled = session.status() == SessionStatus.CANCELLED;
-        String body = bodies.get(session.body()).name();
+        String body = bodies.get(session.body()).nameAt(session.ended());
         return new CalendarEntry(
                 session.id() + "@hito",
                 session.revision() + (cancelled ? 1 : 0),

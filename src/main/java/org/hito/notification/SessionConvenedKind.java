@@ -180,10 +180,7 @@ class SessionConvenedKind implements NoticeKind {
     }
 
     private Set<UUID> members(Session session, Body body) {
-        Set<UUID> all = new HashSet<>(List.of(session.secretary(), session.convenedBy()));
-        if (access.hasSecretaryLeft(session.id())) {
-            all.remove(session.secretary());
-        }
+        Set<UUID> all = new HashSet<>(access.organisers(session));
         for (Seat seat : bodies.seats(session.body())) {
             Seat.Substitute substitute = seat.substitute();
             Stream.of(

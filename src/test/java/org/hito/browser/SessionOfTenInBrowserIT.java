@@ -88,7 +88,9 @@ class SessionOfTenInBrowserIT {
         convene(minutes, first.toString(), second.toString(), project.toString(), fair.toString());
         arrange();
         clock.moveTo(client.planned("/api" + session, secretary));
-        phone(secretary).open(session).tap("form[action$='/attendance'] button");
+        Visitor roll = phone(secretary).open(session);
+        roll.page.locator("select[id^=seat-]:has(option[value=''])").all().forEach(it -> it.selectOption("IN_PERSON"));
+        roll.tap("form[action$='/attendance'] button");
 
         open(1);
         handsForAll(1);

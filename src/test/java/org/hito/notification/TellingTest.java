@@ -269,7 +269,7 @@ class TellingTest {
                 () -> runner.run(
                         CancelSession.class,
                         Target.of(off),
-                        new SentWords(null, "Semana Santa", null, null, null, null)));
+                        new SentWords(null, "Semana Santa", null, null, null, null, null)));
         rounds.round();
         clock.moveTo(Instant.parse("2027-02-11T12:01:00Z"));
         rounds.slow();
@@ -297,7 +297,7 @@ class TellingTest {
         scene.run(
                 council.members().get(0),
                 () -> runner.run(
-                        MoveSession.class, Target.of(session), new SentMove(null, null, "Sala 9", null, null)));
+                        MoveSession.class, Target.of(session), new SentMove(null, null, "Sala 9", null, null, null)));
         rounds.round();
 
         assertThat(door.to(member)).hasSize(2).last().satisfies(mail -> {

@@ -12,8 +12,10 @@ import org.hito.command.InlineEdit;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.Target;
+import org.hito.council.session.AttendanceChoice;
 import org.hito.council.session.AttendanceCorrections;
-import org.hito.council.session.AttendanceMode;
+import org.hito.council.session.Attendees;
+import org.hito.council.session.SessionRecords;
 import org.hito.platform.Ids;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -35,11 +37,15 @@ public class CorrectAttendance
     private final AttendanceCorrections corrections;
     private final DraftMinutes drafts;
     private final DraftDesk desk;
+    private final SessionRecords sessions;
+    private final Attendees attendees;
 
-    CorrectAttendance(AttendanceCorrections corrections, DraftMinutes drafts, DraftDesk desk) {
+    CorrectAttendance(AttendanceCorrections corrections, DraftMinutes drafts, DraftDesk desk, SessionRecords sessions, Attendees attendees) {
         this.corrections = corrections;
         this.drafts = drafts;
         this.desk = desk;
+        this.sessions = sessions;
+        this.attendees = attendees;
     }
 
     @Override
@@ -67,17 +73,21 @@ public class CorrectAttendance
     @Override
     public DraftId execute(MinutesContext context, SentAttendanceCorrection input, InputCheck check) {
         String seat = check.text("seat", input.seat(), ID_LENGTH);
-        AttendanceMode mode = check.choice("mode", input.mode(), AttendanceMode.values());
+        AttendanceChoice mode = check.choice("mode", input.mode(), AttendanceChoice.values());
         LocalTime arrived = check.optionalTime("arrived", input.arrived(), "09:15");
         LocalTime left = check.optionalTime("left", input.left(), "10:30");
         String grounds = check.grounds(input.grounds());
-        check.validate();
         Minutes minutes = context.minutes();
+        UUID replacement = minutes.session() == null
+                ? null
+                : attendees.optional(sessions.of(minutes.session()), "replacement", input.replacement(), check);
+        check.validate();
         UUID session = Objects.requireNonNull(minutes.session());
         corrections.apply(
                 session,
                 new AttendanceCorrections.Correction(
-                        Ids.of(seat, "problem.seat-not-found"), input.stay(), mode, arrived, left, grounds));
+                        Ids.of(seat, "problem.seat-not-found"), input.stay(), mode, arrived, left, replacement, grounds));
+        drafts.updateSigners(minutes, session);
         desk.redraft(minutes, drafts.rewrite(session, minutes.number()));
         return new DraftId(minutes.id());
     }

@@ -127,6 +127,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                         "council.session-moved",
                         "council.session-opened",
                         "council.session-remarked",
+                        "council.session-remarked-for",
                         "council.session-represented",
                         "council.usual-agenda-kept")
                 .with(sessionEvents())

@@ -104,6 +104,17 @@ public class DraftMinutes {
         return new CanonicalText.Both(write(sources, number, SPANISH), write(sources, number, Locale.ENGLISH));
     }
 
+    /** Lets the officers of a corrected session sign its draft. */
+    void updateSigners(Minutes minutes, UUID id) {
+        Session session = sessions.of(id);
+        UUID chair = session.chairSigner().orElse(minutes.chair());
+        UUID secretary = session.secretarySigner();
+        if (!chair.equals(minutes.chair()) || !secretary.equals(minutes.secretary())) {
+            table.changeSigners(minutes.id(), chair, secretary);
+            trail.signersChanged(minutes, chair, secretary);
+        }
+    }
+
     private MinutesText write(SessionSources sources, int number, Locale language) {
         return new SessionMinutes(sources, new Wording(texts, language, calendar, sources.names())).write(number);
     }

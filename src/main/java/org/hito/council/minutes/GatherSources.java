@@ -25,6 +25,7 @@ import org.hito.council.session.Apology;
 import org.hito.council.session.Attendants;
 import org.hito.council.session.OwnWords;
 import org.hito.council.session.Session;
+import org.hito.council.session.SessionRemark;
 import org.hito.council.session.Stay;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -47,6 +48,7 @@ class GatherSources {
     private final OwnWords own;
     private final PhonedVotes phonedVotes;
     private final JdbcClient jdbc;
+    private final Memberships memberships;
 
     GatherSources(
             Bodies bodies,
@@ -58,7 +60,7 @@ class GatherSources {
             ItemTitles titles,
             OwnWords own,
             PhonedVotes phonedVotes,
-            JdbcClient jdbc) {
+            JdbcClient jdbc, Memberships memberships) {
         this.bodies = bodies;
         this.rounds = rounds;
         this.initiatives = initiatives;
@@ -69,6 +71,7 @@ class GatherSources {
         this.own = own;
         this.phonedVotes = phonedVotes;
         this.jdbc = jdbc;
+        this.memberships = memberships;
     }
 
     SessionSources of(Session session) {
@@ -98,8 +101,9 @@ class GatherSources {
                 attendants.apologies(session.id()).stream().map(Apology::person).collect(Collectors.toSet()),
                 approvals(items.keySet()),
                 phoned,
-                titles,
-                own);
+ memberships.of(session),
+ titles,
+ own);
     }
 
     /** With the due dates that were voted, because the stored ones move with each extension. */
@@ -151,7 +155,7 @@ class GatherSources {
                 .flatMap(it -> Stream.ofNullable(it.represents()))
                 .forEach(ids::add);
         session.officers().terms().forEach(it -> ids.add(it.person()));
-        session.remarks().forEach(it -> ids.add(it.by()));
+        session.remarks().stream().flatMap(SessionRemark::people).forEach(ids::add);
         session.agenda().stream().flatMap(it -> it.hands().stream()).forEach(it -> ids.add(it.recordedBy()));
         voted.values().stream()
                 .flatMap(it -> it.roll().stream())

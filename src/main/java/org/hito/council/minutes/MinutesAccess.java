@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 /**
  * Minutes are read by the members of their body, whoever was at the session, secretaries of what it decides, those who sign them and
  * auditors; for anybody else they do not exist. They are the record of the body, whole for each of its members, those recused from a
- * point included; papers of an item stay closed.
+ * point included. {@link VotingLogAccess} restricts the annex for them.
  */
 @Component
 public class MinutesAccess {

@@ -27,12 +27,14 @@ public class MinutesList implements MinutesOfSession {
     private final MinutesTable table;
     private final MinutesAccess minutesAccess;
     private final People people;
+    private final VotingLogAccess logs;
 
-    MinutesList(JdbcClient jdbc, MinutesTable table, MinutesAccess minutesAccess, People people) {
+    MinutesList(JdbcClient jdbc, MinutesTable table, MinutesAccess minutesAccess, People people, VotingLogAccess logs) {
         this.jdbc = jdbc;
         this.table = table;
         this.minutesAccess = minutesAccess;
         this.people = people;
+        this.logs = logs;
     }
 
     /** What is asked for: nulls leave a side open. */
@@ -77,7 +79,10 @@ public class MinutesList implements MinutesOfSession {
                 .param("person", person.id());
     }
 
-    /** Those that tell of one of these rounds, a vote in writing or a point of a session, and what corrects them. */
+    /**
+     * The minutes that record one of these rounds, and those that correct them. They are for proofs, which hold the whole
+     * voting log, so minutes with a point from which the user is recused are left out.
+     */
     public List<Minutes> ofRounds(Collection<UUID> rounds) {
         UUID[] asked = rounds.toArray(UUID[]::new);
         List<UUID> ids = jdbc.sql(
@@ -89,7 +94,7 @@ public class MinutesList implements MinutesOfSession {
                 .params(asked, asked)
                 .query(UUID.class)
                 .list();
-        return table.all(ids).stream().filter(minutesAccess::sees).toList();
+        return table.all(ids).stream().filter(minutesAccess::sees).filter(logs::isWhole).toList();
     }
 
     /** The minutes as they stand; for whoever tells their signers of them. */

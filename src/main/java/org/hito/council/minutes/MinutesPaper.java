@@ -37,6 +37,7 @@ public class MinutesPaper {
     private final MessageSource texts;
     private final CommunityCalendar calendar;
     private final KnownDifferences differences;
+    private final VotingLogAccess logs;
 
     MinutesPaper(
             MinutesTable table,
@@ -47,7 +48,7 @@ public class MinutesPaper {
             People people,
             MessageSource texts,
             CommunityCalendar calendar,
-            KnownDifferences differences) {
+            KnownDifferences differences, VotingLogAccess logs) {
         this.differences = differences;
         this.table = table;
         this.signed = signed;
@@ -57,6 +58,7 @@ public class MinutesPaper {
         this.people = people;
         this.texts = texts;
         this.calendar = calendar;
+        this.logs = logs;
     }
 
     /** For whoever sees the minutes; {@link MinutesChanged} if signed ones are no longer what was signed. */
@@ -75,7 +77,15 @@ public class MinutesPaper {
 
     /** The voting log. It is printed from the text of the minutes, so their digest covers it. */
     public MinutesFile annex(Minutes minutes, String language) {
-        MinutesText text = minutes.in(language);
+        return annex(minutes, minutes.in(language), language);
+    }
+
+    /** The voting log as the current user may read it. */
+    public MinutesFile readableAnnex(Minutes minutes, String language) {
+        return annex(minutes, logs.text(minutes, language), language);
+    }
+
+    private MinutesFile annex(Minutes minutes, MinutesText text, String language) {
         if (text.annex().isEmpty()) {
             throw new NotFound("problem.minutes-without-annex");
         }

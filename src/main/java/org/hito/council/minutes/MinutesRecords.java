@@ -85,8 +85,9 @@ class MinutesRecords implements RecordDeclaration {
                         "council.minutes-shared",
                         "council.minutes-signature-refused",
                         "council.minutes-signed",
-                        "council.minutes-worded",
-                        "council.vote-told")
+                        MinutesTrail.SIGNERS_CHANGED,
+ "council.minutes-worded",
+ "council.vote-told")
                 .with(minutesEvents())
                 .retainedAs(DECISIONS)
                 .page("/minutes/{id}")
@@ -140,13 +141,21 @@ class MinutesRecords implements RecordDeclaration {
                                 MINUTES,
                                 Set.of(MinutesTrail.DRAFTED),
                                 List.of(MINUTES),
-                                List.of("tookPlaceAt", "draftedAt", "chair", "secretary"),
+                                List.of("tookPlaceAt", "draftedAt"),
                                 LAST,
                                 of(
                                         """
-                                        SELECT id AS minutes, body, about AS "tookPlaceAt", drafted_at AS "draftedAt", chair, secretary FROM council_minutes
+                                        SELECT id AS minutes, body, about AS "tookPlaceAt", drafted_at AS "draftedAt" FROM council_minutes
                                         """))
-                        .since("tookPlaceAt", "draftedAt", "chair", "secretary"),
+                        .since("tookPlaceAt", "draftedAt"),
+                new Comparison(
+                                MINUTES,
+                                Set.of(MinutesTrail.DRAFTED, MinutesTrail.SIGNERS_CHANGED),
+                                List.of(MINUTES),
+                                List.of("chair", "secretary"),
+                                LAST,
+                                of("SELECT id AS minutes, body, chair, secretary FROM council_minutes"))
+                        .since("chair", "secretary"),
                 new Comparison(
                         MINUTES,
                         STANDS.keySet(),

@@ -94,6 +94,12 @@ class MinutesTable {
                 .update();
     }
 
+    void changeSigners(UUID id, UUID chair, UUID secretary) {
+        jdbc.sql("UPDATE council_minutes SET chair = ?, secretary = ? WHERE id = ?")
+                .params(chair, secretary, id)
+                .update();
+    }
+
     void approve(UUID id, Minutes.Approval approval) {
         jdbc.sql("UPDATE council_minutes SET status = 'APPROVED', approved_by = ?, approved_at = ? WHERE id = ?")
                 .params(approval.by(), Timestamp.from(approval.at()), id)

@@ -20,6 +20,7 @@ class MinutesTrail {
     static final String CARRIED = "council.minutes-carried";
 
     static final String CLOSED = "council.minutes-closed";
+    static final String SIGNERS_CHANGED = "council.minutes-signers-changed";
 
     private final Trail trail;
     private final CurrentActor currentActor;
@@ -79,6 +80,12 @@ class MinutesTrail {
             entry = entry.with(it.getKey(), it.getValue());
         }
         trail.record(entry.with("digest", digest).with("digestOfCopy", digestOfCopy));
+    }
+
+    void signersChanged(Minutes minutes, UUID chair, UUID secretary) {
+        trail.record(of(minutes, SIGNERS_CHANGED)
+                .with("chair", chair.toString())
+                .with("secretary", secretary.toString()));
     }
 
     void approved(Minutes minutes, Minutes.Approval approval) {

@@ -48,7 +48,15 @@ final class PointVotes {
                 : Stream.concat(marks(marked), Stream.of(fact(Vote.ABSTAIN, choice, tally)))
                         .toList();
         List<Fact> facts = new ArrayList<>(counts);
-        facts.add(new Fact(words.say("vote.NOT_CAST"), SessionMinutes.number(tally.uncast())));
+        Voters voters = new Voters(sources, voted, words);
+        for (Voters.Missing why : List.of(Voters.Missing.NOT_CAST, Voters.Missing.ABSENT, Voters.Missing.VACANT)) {
+            int seats = (int) voted.roll().stream()
+                    .filter(it -> it.mayVote() && !it.voted() && voters.missing(it) == why)
+                    .count();
+            if (seats > 0 || why == Voters.Missing.NOT_CAST) {
+                facts.add(new Fact(words.say("vote." + why), SessionMinutes.number(seats)));
+            }
+        }
         return part(
                 voted,
                 facts,

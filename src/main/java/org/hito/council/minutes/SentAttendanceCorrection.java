@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
  * How a seat really attended.
  *
  * @param stay which of the seat's {@code stays} to correct, from 1; omit it to replace them all
- * @param mode IN_PERSON, REMOTE, SUBSTITUTE or ABSENT
+ * @param mode IN_PERSON, REMOTE, SUBSTITUTE, SUBSTITUTE_REMOTE or ABSENT
  * @param arrived time of day; omit it for the start of the session
  * @param left time of day; omit it for the end of the session
+ * @param replacement the user name of the attendee who acted as chair or secretary while this person was absent
  * @param others unknown keys, which are rejected
  */
 public record SentAttendanceCorrection(
@@ -22,6 +23,7 @@ public record SentAttendanceCorrection(
         @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String mode,
         @Nullable String arrived,
         @Nullable String left,
+        @Nullable String replacement,
         @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

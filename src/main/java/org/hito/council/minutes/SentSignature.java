@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A signature.
  *
  * @param password the signer's password, typed again
- * @param statement what the signer declares
+ * @param statement what the signer declares; a boolean, or a value without letters, becomes the standard statement
  * @param others unknown keys, which are rejected
  */
 public record SentSignature(

@@ -5,14 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.hito.council.minutes.MinutesText.Part;
-import org.hito.council.round.Round;
-import org.hito.council.rule.Call;
 import org.hito.council.session.AgendaStatus;
-import org.hito.council.session.AttendanceMode;
+import org.hito.council.session.AttendanceChoice;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionMode;
+import org.hito.council.session.SessionRemark;
 import org.hito.council.session.SessionType;
-import org.hito.council.session.Stay;
 
 /** Writes the minutes of a session in one language. It states only what was recorded. */
 final class SessionMinutes {
@@ -36,8 +34,7 @@ final class SessionMinutes {
         List<Part> parts = new ArrayList<>();
         parts.add(header());
         parts.addAll(new AttendanceText(sources, words).write());
-        parts.add(words.section(sources.body().advisory() ? "roll-call" : "quorum", List.of(quorum()))
-                .as(MinutesText.Section.QUORUM));
+        parts.add(new QuorumText(sources, words).write());
         parts.add(agenda());
         session.agenda().forEach(it -> parts.addAll(new PointMinutes(sources, it, words).write()));
         parts.add(FollowUpSection.ofConditions(sources, words));
@@ -80,8 +77,7 @@ final class SessionMinutes {
     private SessionMode mode() {
         boolean asConvened = session.seats().stream()
                 .flatMap(it -> it.sat().stream())
-                .allMatch(it -> it.mode() == AttendanceMode.SUBSTITUTE
-                        || it.mode() == session.mode().attended());
+                .allMatch(it -> it.choice() == AttendanceChoice.SUBSTITUTE || it.remote() == (session.mode() == SessionMode.REMOTE));
         return asConvened ? session.mode() : SessionMode.MIXED;
     }
 
@@ -96,42 +92,6 @@ final class SessionMinutes {
                 : words.say("hour-of-day", words.hour(ended), words.day(ended));
     }
 
-    private String quorum() {
-        int members = (int) session.seats().stream()
-                .filter(it -> it.holder() != null || !it.sat().isEmpty())
-                .count();
-        if (sources.body().advisory()) {
-            int attended = (int)
-                    session.seats().stream().filter(it -> !it.sat().isEmpty()).count();
-            return words.count("quorum.advisory", attended, members);
-        }
-        int needed = sources.votes()
-                .findFirst()
-                .map(Round::rule)
-                .orElse(sources.body().rule())
-                .quorumOf(members, new Call(true, session.secondCall()));
-        int present = presentAt(began);
-        String counted = words.count("quorum.opening", present, members, needed) + " ";
-        if (present >= needed) {
-            return counted + words.say("quorum.verified");
-        }
-        return counted
-                + session.seats().stream()
-                        .flatMap(it -> it.sat().stream())
-                        .map(Stay::from)
-                        .sorted()
-                        .filter(it -> presentAt(it) >= needed)
-                        .findFirst()
-                        .map(it -> words.say("quorum.later", words.hour(it)))
-                        .orElseGet(() -> words.say("quorum.never"));
-    }
-
-    private int presentAt(Instant at) {
-        return (int) session.seats().stream()
-                .filter(seat -> seat.sat().stream().anyMatch(it -> it.covers(at)))
-                .count();
-    }
-
     private Part agenda() {
         List<String> lines = new ArrayList<>();
         lines.add(words.say(session.formalities().agendaApproved() ? "agenda.approved" : "agenda.listed"));
@@ -142,9 +102,17 @@ final class SessionMinutes {
 
     private Part statements() {
         List<String> lines = session.remarks().stream()
-                .map(it -> words.say("statement", words.name(it.by()), Wording.sentence(it.text())))
+                .map(this::statement)
                 .toList();
         return words.section("remarks", lines.isEmpty() ? List.of(words.say("remarks.none")) : lines);
+    }
+
+    private String statement(SessionRemark remark) {
+        return words.say(
+                remark.speaker().equals(remark.by()) ? "statement" : "statement.typed",
+                words.name(remark.speaker()),
+                Wording.sentence(sources.own().remark(remark, words::name, words.locale())),
+                words.name(remark.by()));
     }
 
     private Part close() {

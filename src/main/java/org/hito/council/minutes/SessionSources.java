@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param excused people who sent apologies
  * @param approvals items that ask to approve minutes
  * @param phoned ballots that a member gave by phone, by round
+ * @param members the number of filled seats from each moment of the session on
  * @param titles says what the application composed in the language of the text
  * @param own the same for how a session was convened
  */
@@ -52,6 +54,7 @@ record SessionSources(
         Set<UUID> excused,
         Set<UUID> approvals,
         Map<UUID, List<PhonedVote>> phoned,
+        NavigableMap<Instant, Integer> members,
         ItemTitles titles,
         OwnWords own) {
 

@@ -3,6 +3,7 @@ package org.hito.council.minutes;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
@@ -17,6 +18,8 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.idempotency.Idempotency;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -40,6 +43,7 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
 
     private static final int MAX_PASSWORD = 200;
     private static final int MAX_STATEMENT = 500;
+    private static final Pattern NO_WORDS = Pattern.compile("(?i)true|false|on|\\P{L}+");
 
     private final MinutesTable table;
     private final MinutesTrail trail;
@@ -50,6 +54,7 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
     private final Clock clock;
     private final MinutesContext.Loader loader;
     private final IdentityChecks checks;
+    private final MessageSource texts;
 
     SignMinutes(
             MinutesTable table,
@@ -60,7 +65,7 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
             CurrentActor currentActor,
             Clock clock,
             MinutesContext.Loader loader,
-            IdentityChecks checks) {
+            IdentityChecks checks, MessageSource texts) {
         this.table = table;
         this.trail = trail;
         this.close = close;
@@ -70,6 +75,7 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
         this.clock = clock;
         this.loader = loader;
         this.checks = checks;
+        this.texts = texts;
     }
 
     /** Takes no lock here: {@link #execute} locks the minutes after it has checked the password. */
@@ -102,7 +108,7 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
         Optional<IdentityCheck> passed = checks.passedFor(page(context));
         boolean byPassword = passed.isEmpty() && password.exists();
         String typed = byPassword ? check.text("password", input.password(), MAX_PASSWORD) : "";
-        String statement = check.text("statement", input.statement(), MAX_STATEMENT);
+        String statement = inWords(check.text("statement", input.statement(), MAX_STATEMENT));
         check.validate();
         IdentityCheck identity = byPassword
                 ? Idempotency.preparing(() -> checkPassword(context, typed))
@@ -110,6 +116,13 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
         transaction.executeWithoutResult(status -> sign(loader.lock(context.target()), statement, identity));
         checks.consume();
         return None.NONE;
+    }
+
+    /** Some clients send the value of a checkbox. The minutes then print the standard statement. */
+    private String inWords(String statement) {
+        return NO_WORDS.matcher(statement).matches()
+                ? texts.getMessage("council.minutes.sign.default", null, LocaleContextHolder.getLocale())
+                : statement;
     }
 
     private IdentityCheck checkPassword(MinutesContext context, String typed) {

@@ -39,7 +39,7 @@ final class VoteMinutes {
         parts.add(log.listing());
         return new MinutesText(
                 words.say("title", SessionMinutes.number(number)),
-                sources.body().name(),
+                sources.body().nameAt(asked.ended()),
                 parts,
                 log.write());
     }

@@ -74,6 +74,7 @@ public class WordPoint
     private final CurrentActor currentActor;
     private final Clock clock;
     private final Bodies bodies;
+    private final RecusedMembers recused;
 
     WordPoint(
             StartDrafts drafts,
@@ -87,7 +88,7 @@ public class WordPoint
             PointComments comments,
             CurrentActor currentActor,
             Clock clock,
-            Bodies bodies) {
+            Bodies bodies, RecusedMembers recused) {
         this.drafts = drafts;
         this.desk = desk;
         this.table = table;
@@ -100,6 +101,7 @@ public class WordPoint
         this.currentActor = currentActor;
         this.clock = clock;
         this.bodies = bodies;
+        this.recused = recused;
     }
 
     @Override
@@ -202,12 +204,13 @@ public class WordPoint
                 .orElse(form);
     }
 
-    /** Shows the comments on the point. After a conflict, the page also shows the current wording. */
+    /** Shows the comments on the point and who is recused from it. After a conflict, the page also shows the current wording. */
     @Override
     public Around layout(Around standard, MinutesContext context, Model model) {
         DraftPoint point = desk.point(context);
         model.addAttribute("before", "council/draft :: said");
         model.addAttribute("said", comments.on(point));
+        model.addAttribute("recused", String.join(", ", recused.names(context.minutes(), point.number())));
         if (point.wording() != null) {
             model.addAttribute("beside", "council/draft :: theirs");
             model.addAttribute("theirs", point.wording());

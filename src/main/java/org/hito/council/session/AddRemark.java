@@ -9,11 +9,12 @@ import org.hito.command.None;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.Order;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** A participant puts a remark on the record during a session. */
+/** A participant puts a remark on the record during a session. The chair or the secretary can type it for an attendee. */
 @Order(6)
 @CommandRoute(
         name = "add-remark",
@@ -32,13 +33,15 @@ public class AddRemark implements InputCommand<SessionContext, SentWords, None> 
     private final SessionTrail trail;
     private final CurrentActor currentActor;
     private final Clock clock;
+    private final Attendees attendees;
 
-    AddRemark(SessionAccess access, SessionWriter writer, SessionTrail trail, CurrentActor currentActor, Clock clock) {
+    AddRemark(SessionAccess access, SessionWriter writer, SessionTrail trail, CurrentActor currentActor, Clock clock, Attendees attendees) {
         this.access = access;
         this.writer = writer;
         this.trail = trail;
         this.currentActor = currentActor;
         this.clock = clock;
+        this.attendees = attendees;
     }
 
     @Override
@@ -57,9 +60,15 @@ public class AddRemark implements InputCommand<SessionContext, SentWords, None> 
 
     @Override
     public None execute(SessionContext context, SentWords input, InputCheck check) {
-        String text = check.text("text", input.unwrap(check).text(), MAX_TEXT);
+        SentWords fields = input.unwrap(check);
+        String text = check.text("text", fields.text(), MAX_TEXT);
+        UUID member = attendees.optional(context.session(), "member", fields.member(), check);
         check.validate();
-        record(context.session(), text);
+        boolean own = member == null || member.equals(currentActor.person());
+        if (!own && !context.standing().runs()) {
+            throw new NotAllowed("problem.remark-for-another");
+        }
+        record(context.session(), text, own ? null : member);
         return None.NONE;
     }
 
@@ -68,11 +77,11 @@ public class AddRemark implements InputCommand<SessionContext, SentWords, None> 
     public void byTask(UUID id, String text) {
         SessionContext context = access.lockContext(id);
         permission(context).and(precondition(context)).require();
-        record(context.session(), text);
+        record(context.session(), text, null);
     }
 
-    private void record(Session session, String text) {
-        SessionRemark remark = new SessionRemark(currentActor.person(), clock.instant(), text);
+    private void record(Session session, String text, @Nullable UUID member) {
+        SessionRemark remark = new SessionRemark(currentActor.person(), clock.instant(), text, member, null);
         writer.remark(session.id(), remark);
         trail.remarked(session, remark);
     }

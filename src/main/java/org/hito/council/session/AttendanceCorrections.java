@@ -39,20 +39,22 @@ public class AttendanceCorrections {
      * @param stay the period to correct, from 1, or null to replace all periods of the seat
      * @param arrived null for the start of the session
      * @param left null for its end
+     * @param replacement who acted as chair or secretary while this person was absent, or null
      */
     public record Correction(
             UUID seat,
             @Nullable Integer stay,
-            AttendanceMode mode,
-            @Nullable LocalTime arrived,
-            @Nullable LocalTime left,
+            AttendanceChoice choice,
+ @Nullable LocalTime arrived,
+ @Nullable LocalTime left,
+ @Nullable UUID replacement,
             String grounds) {}
 
     private final SessionTable table;
     private final SessionWriter writer;
     private final SessionTrail trail;
     private final RoundList rounds;
-    private final OwnWords words;
+    private final SessionOfficers officers;
     private final CommunityCalendar calendar;
     private final Moments moments;
     private final CurrentActor currentActor;
@@ -63,7 +65,7 @@ public class AttendanceCorrections {
             SessionWriter writer,
             SessionTrail trail,
             RoundList rounds,
-            OwnWords words,
+            SessionOfficers officers,
             CommunityCalendar calendar,
             Moments moments,
             CurrentActor currentActor,
@@ -72,7 +74,7 @@ public class AttendanceCorrections {
         this.writer = writer;
         this.trail = trail;
         this.rounds = rounds;
-        this.words = words;
+        this.officers = officers;
         this.calendar = calendar;
         this.moments = moments;
         this.currentActor = currentActor;
@@ -95,8 +97,7 @@ public class AttendanceCorrections {
                 EditField.choice(
                         "mode",
                         "council.session.attendance",
-                        stay.map(Stay::mode).orElse(AttendanceMode.ABSENT),
-                        "AttendanceMode"),
+                        stay.map(Stay::choice).orElse(AttendanceChoice.ABSENT), "AttendanceChoice"),
                 EditField.of(
                         "arrived",
                         "council.attendance.arrived",
@@ -105,6 +106,7 @@ public class AttendanceCorrections {
                         "left",
                         "council.attendance.left",
                         stay.map(Stay::until).map(time).orElse(null)),
+                EditField.of("replacement", "council.attendance.replacement", null),
                 EditField.of("grounds", "council.grounds", null));
     }
 
@@ -124,16 +126,33 @@ public class AttendanceCorrections {
                 .map(it -> it.equals(before) ? after : it)
                 .toList();
         requireSameVotes(session, after, seats);
-        if (!AttendanceEvidence.keepsOfficers(session, before, after)) {
-            throw new StateMoved("problem.attendance-contradicts-office");
-        }
+        Officers terms = new OfficerCorrection(session, before, after, correction.replacement()).apply();
         if (!AttendanceEvidence.keepsEarlyStart(session, before, after)) {
             throw new StateMoved("problem.attendance-contradicts-early-start");
         }
         writer.attend(id, List.of(after));
-        String note = words.attendanceCorrected(after.institution(), correction.mode(), correction.grounds());
-        writer.remark(id, new SessionRemark(currentActor.person(), clock.instant(), note));
+        officers.store(session, terms);
+        writer.remark(
+                id,
+                new SessionRemark(
+                        currentActor.person(),
+                        clock.instant(),
+                        correction.grounds(),
+                        corrected(before, after, correction),
+                        correction.choice()));
         trail.attendanceCorrected(session, before, after, seats, correction.grounds());
+    }
+
+    /** Whom the note names: the person whose period it was or, where a substitute attended, the holder. */
+    private static UUID corrected(SessionSeat before, SessionSeat after, Correction correction) {
+        boolean absent = correction.choice() == AttendanceChoice.ABSENT;
+        List<Stay> others = (absent ? after : before).sat();
+        Stay changed = (absent ? before : after)
+                .sat().stream().filter(it -> !others.contains(it)).findFirst().orElse(null);
+        if (changed == null) {
+            return Objects.requireNonNull(after.person());
+        }
+        return absent ? changed.person() : Objects.requireNonNullElse(changed.represents(), changed.person());
     }
 
     private void requireSameVotes(Session session, SessionSeat seat, List<SessionSeat> seats) {
@@ -161,7 +180,7 @@ public class AttendanceCorrections {
         }
         List<Stay> stays = new ArrayList<>(number == null ? List.of() : seat.sat());
         Stay replaced = number == null ? null : stays.remove(number - 1);
-        if (correction.mode() != AttendanceMode.ABSENT) {
+        if (correction.choice() != AttendanceChoice.ABSENT) {
             stays.add(stay(session, seat, replaced, correction));
         }
         stays.sort(Comparator.comparing(Stay::from));
@@ -186,16 +205,16 @@ public class AttendanceCorrections {
         if (from.isAfter(ended) || (until != null && (until.isBefore(from) || until.isAfter(ended)))) {
             throw new BadInput("problem.attendance-times", moments.time(started), moments.time(ended));
         }
-        AttendanceMode mode = correction.mode();
-        boolean substitute = mode == AttendanceMode.SUBSTITUTE;
+        AttendanceChoice choice = correction.choice();
+        boolean substitute = choice.bySubstitute();
         if (replaced != null && substitute == (replaced.mode() == AttendanceMode.SUBSTITUTE)) {
-            return new Stay(mode, replaced.person(), from, until, replaced.represents());
+            return Stay.of(choice, replaced.person(), from, until, replaced.represents());
         }
         UUID person = substitute ? seat.substitute() : seat.holder();
         if (person == null) {
-            throw new StateMoved("problem.cannot-attend." + mode, seat.institution());
+            throw new StateMoved("problem.cannot-attend." + choice.mode(), seat.institution());
         }
-        return new Stay(mode, person, from, until, substitute ? seat.holder() : null);
+        return Stay.of(choice, person, from, until, seat.holder());
     }
 
     /** A time that was not changed keeps its recorded seconds. A time before the start means the next day. */

@@ -3,7 +3,6 @@ package org.hito.council.session;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.hito.council.round.Ballot;
 import org.hito.council.round.EndedBy;
 import org.hito.council.round.InRoom;
@@ -11,7 +10,7 @@ import org.hito.council.round.Round;
 import org.hito.council.rule.Outcome;
 import org.jspecify.annotations.Nullable;
 
-/** Compares a corrected attendance with the votes and offices of a closed session. */
+/** Compares a corrected attendance with the votes and the start of a closed session. */
 public final class AttendanceEvidence {
 
     private AttendanceEvidence() {}
@@ -63,14 +62,6 @@ public final class AttendanceEvidence {
 
     private static boolean hasQuorum(Round round) {
         return InRoom.of(round) >= round.tally().quorumNeeded();
-    }
-
-    /** A member who held an office was present when the term began and when it ended. */
-    static boolean keepsOfficers(Session session, SessionSeat before, SessionSeat after) {
-        Instant ended = Objects.requireNonNull(session.ended());
-        return session.officers().terms().stream()
-                .allMatch(term -> Stream.of(term.from(), Objects.requireNonNullElse(term.until(), ended))
-                        .allMatch(at -> !before.had(term.person(), at) || after.had(term.person(), at)));
     }
 
     /** The quorum for starting early is everybody. */

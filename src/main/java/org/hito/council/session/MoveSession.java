@@ -29,7 +29,7 @@ import org.springframework.core.annotation.Order;
 
 /**
  * Changes the date or the venue of a session and updates the invitations. A new date needs the rule's notice period.
- * The venue can change at any time until the session ends, for example when a video link fails.
+ * The venue and the mode can change at any time until the session ends, for example when a video link fails.
  */
 @Order(5)
 @CommandRoute(
@@ -101,6 +101,7 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
                         planned.toLocalTime().truncatedTo(ChronoUnit.MINUTES)),
                 EditField.of(
                         "place", "council.session.move.place", context.session().place()),
+                EditField.choice("mode", "council.session.move.mode", context.session().mode(), "SessionMode"),
                 EditField.of("grounds", "council.session.add.grounds", null));
     }
 
@@ -122,8 +123,8 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
     public None execute(SessionContext context, SentMove input, InputCheck check) {
         Session before = context.session();
         String place = input.place() == null ? before.place() : check.text("place", input.place(), MAX_PLACE);
-        LocalDate day =
-                input.place() == null ? check.day("date", input.date()) : check.optionalDay("date", input.date());
+        SessionMode mode = input.mode() == null ? before.mode() : check.choice("mode", input.mode(), SessionMode.values());
+        LocalDate day = input.place() == null && input.mode() == null ? check.day("date", input.date()) : check.optionalDay("date", input.date());
         LocalTime time = check.optionalTime("time", input.time(), "09:00");
         String urgency = check.optionalGrounds(input.grounds());
         check.validate();
@@ -131,7 +132,8 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
                 day == null ? calendar.dayOf(before.planned()) : day,
                 time == null ? calendar.at(before.planned()).toLocalTime() : time);
         boolean rescheduled = !planned.equals(before.planned());
-        if (!rescheduled && place.equals(before.place())) {
+        boolean relocated = !place.equals(before.place()) || mode != before.mode();
+        if (!rescheduled && !relocated) {
             throw StateMoved.slip("problem.session-not-moved");
         }
         UUID id = before.id();
@@ -139,9 +141,9 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
         if (rescheduled) {
             reschedule(context, body, planned, urgency);
         }
-        if (!place.equals(before.place())) {
-            writer.relocated(id, place);
-            trail.relocated(before, place);
+        if (relocated) {
+            writer.relocated(id, mode, place);
+            trail.relocated(before, mode, place);
         }
         writer.revised(id);
         Session after = table.get(id);

@@ -3,6 +3,8 @@ package org.hito.council.session;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -58,13 +60,17 @@ public class OwnWords implements ComposedTitles {
         return say(ADDED.get(0), OF_RECORD, notice, grounds);
     }
 
-    String attendanceCorrected(String institution, AttendanceMode mode, String grounds) {
-        return say(
-                "council.attendance.corrected.note",
-                OF_RECORD,
-                institution,
-                grounds,
-                say("AttendanceMode." + mode, OF_RECORD));
+    /** The text of a statement as it was typed, or the note of a corrected attendance in this language. */
+    public String remark(SessionRemark remark, Function<UUID, String> names, Locale language) {
+        UUID member = remark.member();
+        return remark.correction() == null || member == null
+                ? remark.text()
+                : say(
+                        "council.attendance.corrected.note",
+                        language,
+                        names.apply(member),
+                        remark.text(),
+                        say("AttendanceChoice." + remark.correction(), language));
     }
 
     public String movedNotice(String notice, String planned) {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param text a remark
  * @param then what happens to a point that is left out: WRITTEN_VOTE or ANOTHER_SESSION
  * @param closes the last day of that written vote; the default is the latest day that the rule allows
+ * @param member the user name of the attendee whose remark the chair or the secretary types
  * @param others unknown keys, which are rejected
  */
 public record SentWords(
@@ -23,9 +24,10 @@ public record SentWords(
         @Nullable String text,
         @Nullable String then,
         @Nullable String closes,
+        @Nullable String member,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others) {
 
-    public static final SentWords NONE = new SentWords(null, null, null, null, null, null);
+    public static final SentWords NONE = new SentWords(null, null, null, null, null, null, null);
 
     /** Returns the fields from wherever they were sent, and reports unknown keys at both levels. */
     SentWords unwrap(InputCheck check) {
@@ -37,7 +39,7 @@ public record SentWords(
                         take(rest, "grounds"),
                         take(rest, "text"),
                         take(rest, "then"),
-                        take(rest, "closes"),
+                        take(rest, "closes"), take(rest, "member"),
                         null);
         if (others != null) {
             rest.putAll(others);

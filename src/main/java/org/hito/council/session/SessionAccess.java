@@ -1,6 +1,7 @@
 package org.hito.council.session;
 
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -184,6 +185,18 @@ public class SessionAccess {
                 || advisedTeam(bodies.get(session.body())).contains(person.id());
         boolean left = person.id().equals(session.secretary()) && hasSecretaryLeft(session.id());
         return able && (!left || serves(person, session.body()));
+    }
+
+    /** The named secretary and the convener, as long as they work for the body. */
+    public Set<UUID> organisers(Session session) {
+        Set<UUID> organisers = new HashSet<>();
+        if (!hasSecretaryLeft(session.id())) {
+            organisers.add(session.secretary());
+        }
+        people.find(session.convenedBy())
+                .filter(it -> serves(it, session.body()))
+                .ifPresent(it -> organisers.add(it.id()));
+        return organisers;
     }
 
     /** Whether the secretary who was named when the session was convened left the team, or lost the role, before it began. */

@@ -65,6 +65,11 @@ public record SessionSeat(
         return present() ? mode : AttendanceMode.ABSENT;
     }
 
+    /** Like {@link #now}, as the attendance form shows it. */
+    public AttendanceChoice choice() {
+        return AttendanceChoice.of(now(), !stays.isEmpty() && stays.get(stays.size() - 1).remote());
+    }
+
     /** Who was in the room for it, from when to when; a session that kept the last one only knows no more. */
     public List<Stay> sat() {
         return !stays.isEmpty() || person == null || arrived == null
@@ -73,24 +78,22 @@ public record SessionSeat(
     }
 
     /** Notes who sits there from this moment on; whoever leaves stays on record with the moment of leaving. */
-    SessionSeat attending(AttendanceMode next, Instant at) {
-        if (next == now()) {
+    SessionSeat attending(AttendanceChoice next, Instant at) {
+        if (next == choice()) {
             return this;
         }
         List<Stay> before = sat().stream().map(it -> it.over(at)).toList();
-        if (next == AttendanceMode.ABSENT) {
+        if (next == AttendanceChoice.ABSENT) {
             return with(mode, person, arrived, at, before);
         }
-        UUID who = Objects.requireNonNull(next == AttendanceMode.SUBSTITUTE ? substitute : holder);
+        UUID who = Objects.requireNonNull(next.bySubstitute() ? substitute : holder);
         return with(
-                next,
-                who,
+ next.mode(), who,
                 arrived == null ? at : arrived,
                 null,
                 Stream.concat(
                                 before.stream(),
-                                Stream.of(new Stay(
-                                        next, who, at, null, next == AttendanceMode.SUBSTITUTE ? holder : null)))
+                                Stream.of(Stay.of(next, who, at, null, holder)))
                         .toList());
     }
 
@@ -99,7 +102,7 @@ public record SessionSeat(
         SessionSeat held = new SessionSeat(
                 seat, ordinal, position, institution, newHolder, newSubstitute, mode, person, arrived, gone, stays);
         boolean entitled = Objects.equals(person, mode == AttendanceMode.SUBSTITUTE ? newSubstitute : newHolder);
-        return entitled ? held : held.attending(AttendanceMode.ABSENT, at);
+        return entitled ? held : held.attending(AttendanceChoice.ABSENT, at);
     }
 
     /** @param corrected in order of time */

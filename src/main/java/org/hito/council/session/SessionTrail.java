@@ -67,12 +67,18 @@ class SessionTrail {
                 .with("seat", after.seat().toString())
                 .with("institution", after.institution())
                 .changed("mode", before.mode().name(), after.mode().name())
+                .with("remote", isRemote(after))
                 .with("grounds", grounds)
                 .with("roll", seats.stream().map(SessionTrail::seat).toList()));
     }
 
-    void relocated(Session session, String place) {
-        trail.record(of(session, "council.session-relocated").with("place", place));
+    private static boolean isRemote(SessionSeat seat) {
+        List<Stay> stays = seat.sat();
+        return !stays.isEmpty() && stays.get(stays.size() - 1).remote();
+    }
+
+    void relocated(Session session, SessionMode mode, String place) {
+        trail.record(of(session, "council.session-relocated").with("mode", mode.name()).with("place", place));
     }
 
     /** Somebody came, left, or is represented from now on. */
@@ -81,6 +87,7 @@ class SessionTrail {
                 .with("seat", after.seat().toString())
                 .with("institution", after.institution())
                 .with("person", text(after.person()))
+                .with("remote", isRemote(after))
                 .changed("mode", before.now().name(), after.now().name()));
     }
 
@@ -189,7 +196,11 @@ class SessionTrail {
     }
 
     void remarked(Session session, SessionRemark remark) {
-        trail.record(of(session, "council.session-remarked").with("text", remark.text()));
+        UUID member = remark.member();
+        TrailEntry entry = member == null
+                ? of(session, "council.session-remarked")
+                : of(session, "council.session-remarked-for").with("person", member.toString());
+        trail.record(entry.with("text", remark.text()));
     }
 
     void cancelled(Session session, String grounds, Instant at) {

@@ -99,8 +99,8 @@ class SessionWriter {
                 session);
     }
 
-    void relocated(UUID session, String place) {
-        jdbc.update("UPDATE council_session SET place = ? WHERE id = ?", place, session);
+    void relocated(UUID session, SessionMode mode, String place) {
+        jdbc.update("UPDATE council_session SET mode = ?, place = ? WHERE id = ?", mode.name(), place, session);
     }
 
     void start(UUID session, Instant at) {
@@ -203,12 +203,15 @@ class SessionWriter {
 
     void remark(UUID session, SessionRemark remark) {
         jdbc.update(
-                "INSERT INTO council_session_remark (id, session, person, at, text) VALUES (?, ?, ?, ?, ?)",
+                "INSERT INTO council_session_remark (id, session, person, at, text, member, correction)"
+                        + " VALUES (?, ?, ?, ?, ?, ?, ?)",
                 UUID.randomUUID(),
                 session,
                 remark.by(),
                 Timestamp.from(remark.at()),
-                remark.text());
+                remark.text(),
+ remark.member(),
+ remark.correction() == null ? null : remark.correction().name());
     }
 
     void end(UUID session, SessionStatus status, UUID by, @Nullable String grounds, Instant at) {

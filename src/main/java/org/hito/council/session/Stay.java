@@ -9,15 +9,33 @@ import org.jspecify.annotations.Nullable;
  *
  * @param until null for whoever stayed to the end
  * @param represents the holder for whom a substitute attended; otherwise null, as in sessions of earlier releases
+ * @param remoteSubstitute true for a substitute who is online; otherwise null
  */
-public record Stay(AttendanceMode mode, UUID person, Instant from, @Nullable Instant until, @Nullable UUID represents) {
+public record Stay(
+        AttendanceMode mode,
+        UUID person,
+        Instant from,
+        @Nullable Instant until,
+        @Nullable UUID represents,
+        @Nullable Boolean remoteSubstitute) {
+
+    /** @param holder the holder of the seat */
+    static Stay of(AttendanceChoice choice, UUID person, Instant from, @Nullable Instant until, @Nullable UUID holder) {
+        return new Stay(
+                choice.mode(),
+                person,
+                from,
+                until,
+                choice.bySubstitute() ? holder : null,
+                choice == AttendanceChoice.SUBSTITUTE_REMOTE ? Boolean.TRUE : null);
+    }
 
     public Stay(AttendanceMode mode, UUID person, Instant from, @Nullable Instant until) {
-        this(mode, person, from, until, null);
+        this(mode, person, from, until, null, null);
     }
 
     Stay over(Instant at) {
-        return until == null ? new Stay(mode, person, from, at, represents) : this;
+        return until == null ? new Stay(mode, person, from, at, represents, remoteSubstitute) : this;
     }
 
     public boolean covers(Instant at) {
@@ -26,5 +44,13 @@ public record Stay(AttendanceMode mode, UUID person, Instant from, @Nullable Ins
 
     public boolean overlaps(Instant start, Instant end) {
         return !from.isAfter(end) && (until == null || !until.isBefore(start));
+    }
+
+    public boolean remote() {
+        return mode == AttendanceMode.REMOTE || Boolean.TRUE.equals(remoteSubstitute);
+    }
+
+    public AttendanceChoice choice() {
+        return AttendanceChoice.of(mode, remote());
     }
 }

@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.council.body.Position;
 import org.hito.council.round.NoteAttendance;
 import org.hito.platform.Permission;
@@ -61,12 +61,15 @@ public class TakeAttendance {
     /** @param modes by seat; omitted seats stay unchanged */
     @Transactional
     public void execute(UUID id, Map<UUID, AttendanceMode> modes) {
-        record(permitted(id), modes);
+        record(
+                permitted(id),
+                modes.entrySet().stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, it -> AttendanceChoice.of(it.getValue(), false))));
     }
 
     /** Like {@link #execute}, for a command that has locked the session and checked the permission. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void record(Session session, Map<UUID, AttendanceMode> modes) {
+    public void record(Session session, Map<UUID, AttendanceChoice> modes) {
         if (note(session, modes)) {
             token.attended(session.id());
         }
@@ -74,7 +77,7 @@ public class TakeAttendance {
 
     /** For the task that begins the session. The caller completes it with the returned variables. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public Map<String, Object> byTask(UUID id, Map<UUID, AttendanceMode> modes) {
+    public Map<String, Object> byTask(UUID id, Map<UUID, AttendanceChoice> modes) {
         note(permitted(id), modes);
         return token.facts(id);
     }
@@ -91,17 +94,17 @@ public class TakeAttendance {
     }
 
     /** True if the session begins by it. */
-    private boolean note(Session session, Map<UUID, AttendanceMode> modes) {
+    private boolean note(Session session, Map<UUID, AttendanceChoice> modes) {
         UUID id = session.id();
         boolean begins = session.status() == SessionStatus.CONVENED;
         List<SessionSeat> before = seats(session);
         Instant now = clock.instant();
         List<SessionSeat> after = new ArrayList<>();
         for (SessionSeat seat : before) {
-            AttendanceMode mode = Optional.ofNullable(modes.get(seat.seat())).orElse(seat.now());
-            mustBePossible(seat, mode);
-            mustNotKeep(session, seat, mode);
-            after.add(seat.attending(mode, now));
+            AttendanceChoice choice = modes.getOrDefault(seat.seat(), seat.choice());
+            mustBePossible(seat, choice.mode());
+            mustNotKeep(session, seat, choice.mode());
+            after.add(seat.attending(choice, now));
         }
         if (begins) {
             mustBeDue(session, after);

@@ -107,7 +107,8 @@ class MinutesTest {
                         "Por devolver 0",
                         "En contra 0",
                         "Abstención 0",
-                        "Sin emitir 2");
+                        "Sin emitir 0",
+ "Ausente 2");
         assertThat(part(minutes, "Resultados posibles después de cada paso")
                         .table()
                         .rows())

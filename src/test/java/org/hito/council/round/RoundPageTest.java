@@ -146,7 +146,7 @@ class RoundPageTest {
                         .with(csrf())
                         .param("grounds", "Mi empresa se beneficia"));
         assertThat(page(200, get(round).cookie(member)))
-                .contains("Usted tiene un impedimento")
+                .contains("Su puesto tiene un impedimento")
                 .doesNotContain("Resumen para el consejo", "value=\"APPROVE\"");
         page(
                 302,

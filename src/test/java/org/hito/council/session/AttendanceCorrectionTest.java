@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
+import com.jayway.jsonpath.JsonPath;
 import java.time.Duration;
 import java.util.List;
 import org.hito.council.rule.CouncilRule;
@@ -52,7 +53,9 @@ class AttendanceCorrectionTest extends SessionFixture {
         assertThat(correct(409, 3, "'mode':'REMOTE'")).contains("todos los presentes habían votado");
         correct(200, 3, "'mode':'REMOTE','arrived':'09:20'");
         assertThat(client.text(secretary, get(minutes)))
-                .contains("Entidad 4, que queda como «Virtual»", "se da por cumplido el hito M1");
+                .contains("asistencia de member3, que queda como «Virtual»", "se da por cumplido el hito M1");
+        assertThat(client.text(secretary, get(minutes + "?lang=en")))
+                .contains("The attendance of member3 was corrected to “Online”");
     }
 
     @Test
@@ -116,6 +119,42 @@ class AttendanceCorrectionTest extends SessionFixture {
 
         assertThat(Answer.of(mvc, 200, get(path + "/draft").with(visitor)))
                 .contains("votó en el punto 1", "Estaba de viaje</textarea>", "value=\"09:00\"");
+    }
+
+    @Test
+    void a_chair_who_was_marked_present_by_mistake_neither_presides_nor_signs() {
+        closeWithoutVotes();
+        assertThat(page(secretary, minutes + "/draft")).contains("name=\"replacement\"");
+
+        correct(409, 0, "'mode':'ABSENT'");
+        correct(422, 0, "'mode':'ABSENT','replacement':'%s'".formatted(username(member(4))));
+        correct(409, 0, "'mode':'ABSENT','replacement':'%s'".formatted(username(member(0))));
+        correct(200, 0, "'mode':'ABSENT','replacement':'%s'".formatted(username(member(2))));
+
+        assertThat(chairsInMinutes()).containsExactly("member2 (ad hoc)");
+        send(403, council.chair(), minutes + "/approve", "{}");
+        approveAndSign(minutes, member(2), secretary);
+    }
+
+    @Test
+    void a_chair_who_came_late_presides_from_the_arrival() {
+        closeWithoutVotes();
+
+        correct(200, 0, "'mode':'IN_PERSON','arrived':'09:20','replacement':'%s'".formatted(username(member(1))));
+
+        assertThat(chairsInMinutes()).singleElement().asString().matches("member1 .*09:20; member0.*09:20");
+        approveAndSign(minutes, council.chair(), secretary);
+    }
+
+    private void closeWithoutVotes() {
+        begin("0", "1", "2", "3");
+        clock.advance(Duration.ofMinutes(30));
+        minutes = close(secretary);
+    }
+
+    private List<String> chairsInMinutes() {
+        return JsonPath.read(
+                client.text(secretary, get(minutes)), "$.text.parts[*].facts[?(@.label == 'Presidencia')].value");
     }
 
     private void decideWithThreeOfFour() {

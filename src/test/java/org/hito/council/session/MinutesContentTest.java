@@ -12,8 +12,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.Paper;
 import org.hito.council.round.CouncilScene.Before;
+import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
 import org.hito.testing.Answer;
@@ -22,10 +24,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What the minutes, their annex and their extracts say about a session that was held through the API. */
 class MinutesContentTest extends SessionFixture {
+
+    @Autowired
+    MinutesList inProofs;
+
+    @Autowired
+    JsonMapper json;
 
     private UUID substitute;
 
@@ -175,6 +185,7 @@ class MinutesContentTest extends SessionFixture {
         assertThat(text(close(member(0))))
                 .contains("Condición propuesta en un voto secreto y no adoptada: Firmar el convenio.")
                 .doesNotContain("propuesta por", "Votaron a favor");
+        assertThat(scene.last(council).proposedConditions()).hasSize(1);
     }
 
     @Test
@@ -250,6 +261,119 @@ class MinutesContentTest extends SessionFixture {
         Before other = scene.council(3);
         client.refused(404, other.director(), get(extract), null);
         client.refused(404, other.director(), get(minutes + "/extracts/" + other.initiative()), null);
+    }
+
+    @Test
+    void a_recused_member_reads_the_minutes_whole_and_the_annex_without_the_reasons_of_that_point() throws Exception {
+        UUID other = scene.strategic(council, "Sede de la feria");
+        session = client.convened(secretary, council.body());
+        start("IN_PERSON");
+        int closed = JsonPath.<List<String>>read(text(session), "$.agenda[*].item").indexOf(council.item().toString()) + 1;
+        send(200, secretary, session + "/items/" + (3 - closed) + "/open", "{}");
+        approve(other, "Razón abierta", member(0), member(1), member(2), member(3), substitute);
+        send(200, secretary, session + "/items/" + closed + "/open", "{}");
+        scene.run(member(3), () -> councils.recuse(scene.last(council).id(), "Somos proveedores"));
+        approve(council.item(), "Razón reservada", member(0), member(1), member(2), substitute);
+        String minutes = close(member(0));
+
+        assertThat(page(secretary, minutes + "/points/" + closed)).contains("Con impedimento en este punto: member3");
+        assertThat(page(secretary, minutes + "/points/" + (3 - closed))).doesNotContain("Con impedimento en este");
+        edit(minutes, closed, "Hubo debate.", "Enviar la carta");
+        approveAndSign(minutes, member(0), secretary);
+
+        assertThat(file(member(3), minutes + "/pdf")).isEqualTo(file(member(1), minutes + "/pdf"));
+        assertThat(List.of(
+                        client.text(member(3), get(minutes)),
+                        page(member(3), minutes),
+                        Paper.text(file(member(3), minutes + "/annex.pdf"))))
+                .allSatisfy(it -> assertThat(it).contains("abierta", "Esta copia omite").doesNotContain("reservada"));
+        assertThat(client.text(member(3), get(minutes))).contains("Hubo debate.");
+        assertThat(Paper.text(file(member(1), minutes + "/annex.pdf"))).contains("reservada");
+        List<UUID> round = List.of(scene.last(other).id());
+        assertThat(scene.as(member(3), () -> inProofs.ofRounds(round))).isEmpty();
+        assertThat(scene.as(member(1), () -> inProofs.ofRounds(round))).hasSize(1);
+    }
+
+    @Test
+    void a_substitute_attends_online_and_the_minutes_have_both_statements() {
+        session = client.convened(secretary, council.body());
+        clock.moveTo(client.planned(session, secretary));
+        String attendance = client.attendance(5, "0", "1", "2", "3").replace("ABSENT", "SUBSTITUTE_REMOTE");
+        send(200, secretary, session + "/attendance", attendance);
+
+        assertThat(read("$.attendance[4].mode")).isEqualTo("SUBSTITUTE");
+        assertThat(read("$.attendance[4].stays[0].remote")).isEqualTo(true);
+        assertThat(page(secretary, session)).contains("value=\"SUBSTITUTE_REMOTE\" selected");
+        assertThat(text(close(secretary)))
+                .contains("Suplente de member4, virtual", "El quórum se mantuvo durante toda", "verificó la identidad");
+        assertThat(differences()).isEmpty();
+    }
+
+    @Test
+    void a_statement_that_the_secretary_types_is_the_members() {
+        session = client.convened(secretary, council.body());
+        start("IN_PERSON");
+        String remark = "{'text':'Me opongo','member':'%s'}";
+
+        send(403, member(1), session + "/remarks", remark.formatted(username(member(2))));
+        send(422, secretary, session + "/remarks", remark.formatted(username(member(4))));
+        send(200, secretary, session + "/remarks", remark.formatted(username(member(2))));
+
+        assertThat(page(secretary, session)).contains("member2 (transcribió secretary)", "id=\"remark-member\"");
+        assertThat(text(close(secretary)))
+                .contains("member2 dejó la siguiente constancia, que transcribió secretary: Me opongo.");
+    }
+
+    @Test
+    void a_signature_never_reads_true() {
+        openVote();
+        String minutes = close(member(0));
+        send(200, member(0), minutes + "/approve", "{}");
+
+        assertThat(JsonPath.<String>read(sign(200, member(0), minutes, "true"), "$.signatures[0].statement"))
+                .isEqualTo("En constancia firmo la presente acta.");
+    }
+
+    @Test
+    void the_annex_does_not_count_an_absent_seat_as_not_cast() {
+        session = client.convened(secretary, council.body());
+        start("ABSENT");
+        openPoint(secretary);
+        vote(Vote.APPROVE, member(1), member(2), member(3));
+
+        assertThat(JsonPath.<List<String>>read(
+                        text(close(member(1))), "$.text.annex[*].facts[?(@.label in ['Sin emitir', 'Ausente'])].value"))
+                .containsExactly("1", "1");
+    }
+
+    @Test
+    void members_are_notified_of_a_new_rule() {
+        client.ok(council.admin(), put("/api/bodies/" + council.body() + "/settings"), json.writeValueAsString(CouncilRule.SIMPLE));
+
+        assertThat(List.of(member(0), member(2)))
+                .allSatisfy(it -> assertThat(page(it, "/inbox")).contains("cambió la regla de votación"));
+    }
+
+    @Test
+    void conditions_and_the_minutes_of_a_written_vote_keep_the_former_name_of_the_council() {
+        vote(Vote.APPROVE_WITH_CONDITIONS, member(0), member(1), member(2));
+        clock.advance(Duration.ofMinutes(1));
+        send(200, council.admin(), "/api/bodies/" + council.body() + "/rename", "{'name':'Nuevo nombre'}");
+
+        assertThat(client.text(council.director(), get("/api/conditions")))
+                .contains("Firmar el convenio")
+                .doesNotContain("Nuevo nombre");
+        assertThat(send(201, member(0), "/api/minutes/votes/" + scene.last(council).id(), "{}"))
+                .doesNotContain("Nuevo nombre");
+    }
+
+    private void approve(UUID item, String grounds, UUID... voters) {
+        for (UUID voter : voters) {
+            client.ok(
+                    voter,
+                    put("/api/rounds/" + scene.last(item).id() + "/ballot"),
+                    "{\"data\":{\"vote\":\"APPROVE\",\"grounds\":\"%s\"}}".formatted(grounds));
+        }
     }
 
     private UUID proposeElection() {

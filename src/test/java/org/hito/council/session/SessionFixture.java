@@ -121,10 +121,15 @@ abstract class SessionFixture {
     }
 
     String sign(int status, UUID person, String minutes) {
+        return sign(status, person, minutes, "'Conforme'");
+    }
+
+    /** @param statement a JSON value */
+    String sign(int status, UUID person, String minutes, String statement) {
         jdbc.sql("UPDATE person SET password_hash = ? WHERE id = ?")
                 .params(new BCryptPasswordEncoder(4).encode(PASSWORD), person)
                 .update();
-        return send(status, person, minutes + "/signatures", "{'password':'" + PASSWORD + "','statement':'Conforme'}");
+        return send(status, person, minutes + "/signatures", "{'password':'" + PASSWORD + "','statement':" + statement + "}");
     }
 
     void changeAccount(UUID person, String change) {

@@ -1,17 +1,26 @@
 package org.hito.council.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
 import java.util.List;
 import java.util.UUID;
 import org.hito.council.rule.CouncilRule;
 import org.hito.council.rule.RulePack;
 import org.hito.council.rule.Rules;
+import org.hito.council.rule.Vote;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 
 class SessionRollTest extends SessionFixture {
+
+    @Autowired
+    SessionAccess access;
+
+    @Autowired
+    SessionTable table;
 
     @Test
     void a_replaced_member_no_longer_counts_for_the_quorum_and_the_successor_can_join() {
@@ -118,6 +127,47 @@ class SessionRollTest extends SessionFixture {
         send(403, replace(0), minutes + "/approve", "{}");
 
         approveAndSign(minutes, council.chair(), secretary);
+    }
+
+    @Test
+    void a_seat_that_is_filled_during_the_session_leaves_the_opening_quorum_as_it_was() {
+        convene(CouncilRule.SIMPLE);
+        scene.run(council.admin(), () -> councils.vacate(council.seats().get(3)));
+        scene.run(council.admin(), () -> councils.vacate(council.seats().get(4)));
+        clock.moveTo(planned);
+        send(200, secretary, session + "/attendance", client.attendance(3, "0", "1"));
+        replace(3);
+
+        assertThat(client.text(secretary, get(close(secretary))))
+                .contains(
+                        "presentes dos miembros, de un total de tres; el quórum requerido era de dos. Por lo tanto",
+                        "el número de miembros pasó a cuatro y el quórum quedó en tres");
+    }
+
+    @Test
+    void the_successor_of_a_chair_who_has_voted_rules_at_the_session() {
+        begin("0", "1", "2", "3", "4");
+        String round = openPoint(secretary);
+        scene.vote(council, 0, Vote.APPROVE);
+        UUID successor = replace(0);
+        attend(secretary, "0", "1", "2", "3", "4");
+        send(200, member(1), round + "/recusals", "{'seat':'%s','grounds':'Es proveedor'}".formatted(council.seats().get(2)));
+        UUID claim = scene.last(council).roll().get(2).claims().get(0).id();
+
+        send(200, successor, round + "/recusals/" + claim + "/ruling", "{'ruling':'UPHELD','grounds':'Lo es'}");
+
+        assertThat(scene.last(council).roll().get(2).recused()).isTrue();
+    }
+
+    @Test
+    void a_convener_who_no_longer_works_for_the_body_gets_no_mail() {
+        council = scene.council(5);
+        secretary = scene.secretary(council);
+        session = client.convened(council.chair(), council.body());
+
+        replace(0);
+
+        assertThat(access.organisers(table.get(client.id(session)))).containsExactly(secretary);
     }
 
     private UUID replace(int seat) {

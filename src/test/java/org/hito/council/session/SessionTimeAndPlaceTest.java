@@ -129,4 +129,41 @@ class SessionTimeAndPlaceTest extends SessionFixture {
         assertThat(Answer.of(mvc, 200, get(path).with(visitor))).contains("is-bad", "value=\"REMOTE\" selected");
         assertThat(read("$.status")).isEqualTo("CONVENED");
     }
+
+    @Test
+    void nobody_is_preselected_as_present() {
+        convene(CouncilRule.SIMPLE);
+        send(200, member(1), session + "/apologies", "{}");
+        clock.moveTo(planned);
+        List<String> tasks = JsonPath.read(
+                client.text(secretary, get("/api/tasks")), "$.items[?(@.definition == 'record-attendance')].id");
+
+        assertThat(JsonPath.<List<String>>read(client.text(secretary, get("/api/tasks/" + tasks.get(0) + "/form")), "$.data.seats[*].mode"))
+                .containsOnly("ABSENT");
+        assertThat(page(secretary, session))
+                .containsOnlyOnce("value=\"ABSENT\" selected")
+                .doesNotContain("value=\"IN_PERSON\" selected");
+
+        String path = session.replace("/api", "");
+        var visitor = as.visitor(secretary);
+        Answer.of(mvc, 302, post(path + "/attendance").with(visitor).param("seat-" + council.seats().get(0), ""));
+        assertThat(Answer.of(mvc, 200, get(path).with(visitor))).contains("Elija la asistencia de cada miembro");
+        assertThat(read("$.status")).isEqualTo("CONVENED");
+    }
+
+    @Test
+    void a_session_moves_online_and_its_minutes_say_that_the_quorum_was_lost() {
+        convene(CouncilRule.SIMPLE);
+        send(422, secretary, session + "/move", "{'mode':'RADIO'}");
+        send(200, secretary, session + "/move", "{'mode':'REMOTE'}");
+        assertThat(read("$.mode")).isEqualTo("REMOTE");
+        clock.moveTo(planned);
+        send(200, secretary, session + "/attendance", client.attendance(5, "0", "1", "2").replace("IN_PERSON", "REMOTE"));
+        send(200, secretary, session + "/attendance", client.attendance(5, "0", "1").replace("IN_PERSON", "REMOTE"));
+
+        assertThat(client.text(secretary, get(close(secretary))))
+                .contains("(reunión virtual)", "El quórum faltó", "verificó la identidad")
+                .doesNotContain("se mantuvo");
+        assertThat(differences()).isEmpty();
+    }
 }

@@ -52,6 +52,7 @@ class AttendancePages {
         flash.addFlashAttribute("correctedMode", typed.mode());
         flash.addFlashAttribute("correctedArrived", typed.arrived());
         flash.addFlashAttribute("correctedLeft", typed.left());
+        flash.addFlashAttribute("correctedReplacement", typed.replacement());
         flash.addFlashAttribute("correctedGrounds", typed.grounds());
         return back.notice(error, "bad").send(flash);
     }

@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.hito.council.session.AttendanceChoice;
 import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionSeat;
@@ -24,16 +25,21 @@ import org.springframework.stereotype.Component;
 @Component
 class AttendanceRows {
 
-    /** One period of attendance or, without a {@code stay} number, a seat for which nobody came. */
+    /**
+     * One period of attendance or, without a {@code stay} number, a seat for which nobody came.
+     *
+     * @param replacements the other attendees if this person held an office; otherwise empty
+     */
     record Row(
             UUID seat,
             @Nullable Integer stay,
             String name,
             String institution,
-            List<AttendanceMode> modes,
-            AttendanceMode mode,
+            List<AttendanceChoice> modes,
+ AttendanceChoice mode,
             @Nullable LocalTime arrived,
-            @Nullable LocalTime left) {}
+            @Nullable LocalTime left,
+ List<PersonView> replacements) {}
 
     private final People people;
     private final CommunityCalendar calendar;
@@ -50,15 +56,15 @@ class AttendanceRows {
                 .flatMap(it -> Stream.concat(
                         Stream.ofNullable(it.holder()), it.sat().stream().map(Stay::person)))
                 .collect(Collectors.toSet()));
-        return seats.stream().flatMap(it -> rows(it, names)).toList();
+        return seats.stream().flatMap(it -> rows(session, it, names)).toList();
     }
 
-    private Stream<Row> rows(SessionSeat seat, Map<UUID, PersonView> names) {
+    private Stream<Row> rows(Session session, SessionSeat seat, Map<UUID, PersonView> names) {
         List<Stay> stays = seat.sat();
         boolean substitute =
                 seat.substitute() != null || stays.stream().anyMatch(it -> it.mode() == AttendanceMode.SUBSTITUTE);
-        List<AttendanceMode> modes = Stream.of(AttendanceMode.values())
-                .filter(it -> substitute || it != AttendanceMode.SUBSTITUTE)
+        List<AttendanceChoice> modes = Stream.of(AttendanceChoice.values())
+                .filter(it -> substitute || !it.bySubstitute())
                 .toList();
         if (stays.isEmpty()) {
             return Stream.ofNullable(seat.holder())
@@ -68,9 +74,7 @@ class AttendanceRows {
                             name(it, names),
                             seat.institution(),
                             modes,
-                            AttendanceMode.ABSENT,
-                            null,
-                            null));
+                            AttendanceChoice.ABSENT, null, null, List.of()));
         }
         return IntStream.range(0, stays.size()).mapToObj(i -> {
             Stay stay = stays.get(i);
@@ -80,10 +84,21 @@ class AttendanceRows {
                     name(stay.person(), names),
                     seat.institution(),
                     modes,
-                    stay.mode(),
-                    time(stay.from()),
-                    time(stay.until()));
+                    stay.choice(), time(stay.from()), time(stay.until()), replacements(session, stay.person(), names));
         });
+    }
+
+    private static List<PersonView> replacements(Session session, UUID person, Map<UUID, PersonView> names) {
+        if (session.officers().terms().stream().noneMatch(it -> it.person().equals(person))) {
+            return List.of();
+        }
+        return session.seats().stream()
+                .flatMap(it -> it.sat().stream())
+                .map(Stay::person)
+                .distinct()
+                .filter(it -> !it.equals(person))
+                .flatMap(it -> Stream.ofNullable(names.get(it)))
+                .toList();
     }
 
     private static String name(UUID person, Map<UUID, PersonView> names) {

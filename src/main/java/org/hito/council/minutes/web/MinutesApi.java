@@ -97,7 +97,7 @@ class MinutesApi {
     @Operation(summary = "Download the voting log that is annexed to minutes")
     ResponseEntity<byte[]> annex(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
-        return MinutesDownload.of(paper.annex(minutes, MinutesViews.language()));
+        return MinutesDownload.of(paper.readableAnnex(minutes, MinutesViews.language()));
     }
 
     @TodayOnly

@@ -121,7 +121,7 @@ class MinutesPages {
     @GetMapping(value = "/{id}/annex.pdf", produces = "application/pdf")
     ResponseEntity<byte[]> annex(@PathVariable String id) {
         Minutes minutes = list.visible(Ids.of(id));
-        return MinutesDownload.of(paper.annex(minutes, MinutesViews.language()));
+        return MinutesDownload.of(paper.readableAnnex(minutes, MinutesViews.language()));
     }
 
     @TodayOnly

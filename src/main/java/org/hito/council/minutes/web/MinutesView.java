@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param session the session that they tell of, or null
  * @param round the vote in writing that they tell of, or null
  * @param about when the session began, or when the correction was written
- * @param text in the language that was asked for; the Spanish one is the record
+ * @param text in the language that was asked for; the Spanish one is the record. For a recused member, its annex
+ *     omits the reasons of that point and so differs from the digest
  * @param corrects the minutes that these ones correct
  * @param digest SHA-256 of the Spanish text as canonical JSON (RFC 8785)
  * @param entryHash hash of the entry of the trail that holds the digest

@@ -14,6 +14,7 @@ import org.hito.council.minutes.MinutesContext;
 import org.hito.council.minutes.MinutesId;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesPaper;
+import org.hito.council.minutes.VotingLogAccess;
 import org.hito.council.minutes.WrittenVotes;
 import org.hito.council.round.Round;
 import org.hito.council.round.web.RoundView;
@@ -33,6 +34,7 @@ public class MinutesViews {
     private final CommunityCalendar calendar;
     private final MinutesContext.Loader contexts;
     private final Commands commands;
+    private final VotingLogAccess logs;
 
     MinutesViews(
             MinutesPaper paper,
@@ -40,13 +42,14 @@ public class MinutesViews {
             People people,
             CommunityCalendar calendar,
             MinutesContext.Loader contexts,
-            Commands commands) {
+            Commands commands, VotingLogAccess logs) {
         this.paper = paper;
         this.votes = votes;
         this.people = people;
         this.calendar = calendar;
         this.contexts = contexts;
         this.commands = commands;
+        this.logs = logs;
     }
 
     MinutesView of(Minutes minutes) {
@@ -105,8 +108,8 @@ public class MinutesViews {
                 it.round(),
                 it.status(),
                 calendar.at(it.about()),
-                it.in(language()),
-                it.corrects(),
+                logs.text(it, language()),
+ it.corrects(),
                 it.correctedBy(),
                 it.digest(),
                 paper.entryHash(it),

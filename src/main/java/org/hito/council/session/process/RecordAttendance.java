@@ -76,7 +76,7 @@ public class RecordAttendance implements InputCommand<SessionContext, SentForm, 
         boolean begun = context.session().status() != SessionStatus.CONVENED;
         return context.session().seats().stream()
                 .filter(it -> begun && posted.parameter("seat-" + it.seat()) != null)
-                .map(it -> EditField.choice("seat-" + it.seat(), it.institution(), it.now(), "AttendanceMode"))
+                .map(it -> EditField.choice("seat-" + it.seat(), it.institution(), it.choice(), "AttendanceChoice"))
                 .toList();
     }
 
@@ -112,7 +112,7 @@ public class RecordAttendance implements InputCommand<SessionContext, SentForm, 
 
     public Form form(Session session) {
         DeployedForms.DeployedForm form = forms.latest(RecordAttendanceHandler.FORM);
-        FormPrefill prefill = handler.prefill(session);
+        FormPrefill prefill = handler.prefill(session, true);
         ObjectNode data = Objects.requireNonNull(prefill.data());
         FormSchema schema = form.schema()
                 .localised(texts.of(form, LocaleContextHolder.getLocale()))

@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.council.session.Apology;
-import org.hito.council.session.AttendanceMode;
+import org.hito.council.session.AttendanceChoice;
 import org.hito.council.session.Attendants;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionOfTask;
@@ -61,11 +61,15 @@ public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        return prefill(sessions.get(UUID.fromString(task.businessKey())));
+        return prefill(sessions.get(UUID.fromString(task.businessKey())), false);
     }
 
-    /** Everybody is there who sent no apologies, until somebody says otherwise; later on, as it stands. */
-    public FormPrefill prefill(Session session) {
+    /**
+     * The current attendance. Before the session begins, only those who sent apologies and have no substitute have a value.
+     *
+     * @param suggest also fills in how the others are expected, for API clients that send the form back
+     */
+    FormPrefill prefill(Session session, boolean suggest) {
         List<SessionSeat> seats = filled(session);
         Map<UUID, PersonView> known = people.all(seats.stream()
                 .flatMap(it -> Stream.of(it.holder(), it.substitute()))
@@ -77,18 +81,20 @@ public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm
         Set<UUID> excused =
                 attendants.apologies(session.id()).stream().map(Apology::seat).collect(Collectors.toSet());
         for (SessionSeat seat : seats) {
-            rows.addObject()
-                    .put("name", name(seat, known))
-                    .put("mode", (begun ? seat.now() : expected(session, seat, excused)).name());
+            ObjectNode row = rows.addObject().put("name", name(seat, known));
+            AttendanceChoice choice = begun ? seat.choice() : expected(session, seat, excused);
+            if (begun || suggest || choice == AttendanceChoice.ABSENT) {
+                row.put("mode", choice.name());
+            }
         }
         return new FormPrefill(data, Map.of("modes", modes(seats)));
     }
 
-    private static AttendanceMode expected(Session session, SessionSeat seat, Set<UUID> excused) {
+    private static AttendanceChoice expected(Session session, SessionSeat seat, Set<UUID> excused) {
         if (!excused.contains(seat.seat())) {
-            return session.mode().attended();
+            return AttendanceChoice.of(session.mode().attended(), false);
         }
-        return seat.substitute() == null ? AttendanceMode.ABSENT : AttendanceMode.SUBSTITUTE;
+        return seat.substitute() == null ? AttendanceChoice.ABSENT : AttendanceChoice.SUBSTITUTE;
     }
 
     @Override
@@ -101,7 +107,7 @@ public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm
         List<SessionSeat> seats = filled(session);
         List<FieldError> errors = new ArrayList<>();
         for (int i = 0; i < seats.size(); i++) {
-            if (form.seats().get(i).mode() == AttendanceMode.SUBSTITUTE
+            if (form.seats().get(i).mode().bySubstitute()
                     && seats.get(i).substitute() == null) {
                 errors.add(FieldError.of("seats[" + i + "].mode", "option"));
             }
@@ -116,9 +122,9 @@ public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm
     }
 
     /** By seat. */
-    public Map<UUID, AttendanceMode> modes(Session session, RecordAttendanceForm form) {
+    public Map<UUID, AttendanceChoice> modes(Session session, RecordAttendanceForm form) {
         List<SessionSeat> seats = filled(session);
-        Map<UUID, AttendanceMode> modes = new LinkedHashMap<>();
+        Map<UUID, AttendanceChoice> modes = new LinkedHashMap<>();
         for (int i = 0; i < seats.size(); i++) {
             modes.put(seats.get(i).seat(), form.seats().get(i).mode());
         }
@@ -133,9 +139,9 @@ public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm
 
     private List<FormOption> modes(List<SessionSeat> seats) {
         boolean substitutes = seats.stream().anyMatch(it -> it.substitute() != null);
-        return Stream.of(AttendanceMode.values())
-                .filter(it -> it != AttendanceMode.SUBSTITUTE || substitutes)
-                .map(it -> new FormOption(it.name(), say("AttendanceMode." + it)))
+        return Stream.of(AttendanceChoice.values())
+                .filter(it -> !it.bySubstitute() || substitutes)
+                .map(it -> new FormOption(it.name(), say("AttendanceChoice." + it)))
                 .toList();
     }
 

@@ -13,13 +13,14 @@ import org.hito.command.Target;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.SetDeadline;
 import org.hito.council.session.AgreedBefore;
-import org.hito.council.session.AttendanceMode;
+import org.hito.council.session.AttendanceChoice;
 import org.hito.council.session.LastMinutes;
 import org.hito.council.session.MinutesOfSession;
 import org.hito.council.session.NoticePeriod;
 import org.hito.council.session.ProposeForAgenda;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
+import org.hito.council.session.SessionMode;
 import org.hito.council.session.SessionOfficers;
 import org.hito.council.session.SessionStatus;
 import org.hito.council.session.TakeAttendance;
@@ -129,7 +130,8 @@ class SessionPages {
         if (meeting.may("officers")) {
             model.addAttribute("candidates", new TreeMap<>(officers.candidates(session, attendance.seats(session))));
         }
-        model.addAttribute("modes", AttendanceMode.values());
+        model.addAttribute("modes", AttendanceChoice.values());
+        model.addAttribute("sessionModes", SessionMode.values());
         model.addAttribute("minutes", minutes.of(session.id()));
         model.addAttribute("agreed", session.status().ahead() ? agreed.of(session) : List.of());
         return "council/session";
@@ -159,6 +161,10 @@ class SessionPages {
         Redirect back = new Redirect("/sessions/" + session, Map.of());
         try {
             return commands.execute(commands.definition(RecordAttendance.class), Target.of(session), context -> {
+                if (params.toSingleValueMap().entrySet().stream()
+                        .anyMatch(it -> it.getKey().startsWith(SEAT) && it.getValue().isEmpty())) {
+                    throw StateMoved.slip("problem.attendance-incomplete");
+                }
                 attendance.record(context.session(), modes(params));
                 return back.notice("council.session.attendance.noted").send(flash);
             });
@@ -173,11 +179,11 @@ class SessionPages {
         }
     }
 
-    private static Map<UUID, AttendanceMode> modes(MultiValueMap<String, String> params) {
-        Map<UUID, AttendanceMode> modes = new LinkedHashMap<>();
+    private static Map<UUID, AttendanceChoice> modes(MultiValueMap<String, String> params) {
+        Map<UUID, AttendanceChoice> modes = new LinkedHashMap<>();
         params.toSingleValueMap().forEach((name, value) -> {
-            if (name.startsWith(SEAT)) {
-                modes.put(Ids.of(name.substring(SEAT.length())), Constants.of(AttendanceMode.values(), value));
+            if (name.startsWith(SEAT) && !value.isEmpty()) {
+                modes.put(Ids.of(name.substring(SEAT.length())), Constants.of(AttendanceChoice.values(), value));
             }
         });
         return modes;

@@ -15,6 +15,7 @@ import org.hito.council.round.web.RoundView;
 import org.hito.council.rule.Outcome;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.AgendaStatus;
+import org.hito.council.session.AttendanceChoice;
 import org.hito.council.session.AttendanceMode;
 import org.hito.council.session.Formalities;
 import org.hito.council.session.Guest;
@@ -99,10 +100,22 @@ public record SessionView(
             List<StayView> stays,
             boolean mine,
             boolean excused,
-            @Nullable String apologies) {}
+            @Nullable String apologies) {
 
-    /** Somebody in the room for a seat, to the end where {@code until} is null. */
-    public record StayView(Who who, AttendanceMode mode, OffsetDateTime from, @Nullable OffsetDateTime until) {}
+        /** Like {@code now}, as the attendance form shows it. */
+        public AttendanceChoice choice() {
+            return AttendanceChoice.of(now, !stays.isEmpty() && stays.get(stays.size() - 1).remote());
+        }
+    }
+
+    /**
+     * A period in which somebody attended for a seat.
+     *
+     * @param until null if they stayed to the end
+     * @param remote the holder or substitute was online
+     */
+    public record StayView(
+            Who who, AttendanceMode mode, OffsetDateTime from, @Nullable OffsetDateTime until, boolean remote) {}
 
     /**
      * @param text what is asked, where no round tells it yet; null for a reader to whom the papers are closed
@@ -220,7 +233,11 @@ public record SessionView(
             boolean changed,
             boolean mine) {}
 
-    public record RemarkView(Who by, OffsetDateTime at, String text) {}
+    /**
+     * @param by who typed it
+     * @param member whose statement it is, if the chair or the secretary typed it for them; otherwise null
+     */
+    public record RemarkView(Who by, OffsetDateTime at, String text, @Nullable Who member) {}
 
     public boolean may(String act) {
         return PastMoment.read() == null && may.contains(act);
@@ -292,9 +309,18 @@ public record SessionView(
     }
 
     /** The stored values of the attendance form, by parameter name. There are none before the session begins. */
-    public Map<String, AttendanceMode> attendanceValues() {
+    public Map<String, AttendanceChoice> attendanceValues() {
         return status == SessionStatus.CONVENED
                 ? Map.of()
-                : attendance.stream().collect(Collectors.toMap(it -> "seat-" + it.seat(), SeatLine::now));
+                : attendance.stream().collect(Collectors.toMap(it -> "seat-" + it.seat(), SeatLine::choice));
+    }
+
+    /** The members and substitutes who have attended so far. */
+    public List<Who> attendees() {
+        return attendance.stream()
+                .flatMap(it -> it.stays().stream())
+                .map(StayView::who)
+                .distinct()
+                .toList();
     }
 }

@@ -21,6 +21,7 @@ import org.hito.council.rule.Call;
 import org.hito.council.session.AgendaPoint;
 import org.hito.council.session.Apology;
 import org.hito.council.session.Attendants;
+import org.hito.council.session.OwnWords;
 import org.hito.council.session.PointContext;
 import org.hito.council.session.Session;
 import org.hito.council.session.SessionAccess;
@@ -38,6 +39,7 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /** Sessions as their readers see them, with names. */
@@ -53,6 +55,7 @@ class SessionViews {
     private final People people;
     private final CommunityCalendar calendar;
     private final Commands commands;
+    private final OwnWords words;
 
     SessionViews(
             Bodies bodies,
@@ -63,7 +66,7 @@ class SessionViews {
             Initiatives initiatives,
             People people,
             CommunityCalendar calendar,
-            Commands commands) {
+            Commands commands, OwnWords words) {
         this.bodies = bodies;
         this.attendance = attendance;
         this.attendants = attendants;
@@ -73,6 +76,7 @@ class SessionViews {
         this.people = people;
         this.calendar = calendar;
         this.commands = commands;
+        this.words = words;
     }
 
     List<SessionView> of(Collection<Session> sessions) {
@@ -150,7 +154,7 @@ class SessionViews {
                 .filter(Objects::nonNull)
                 .forEach(all::add);
         session.officers().terms().forEach(it -> all.add(it.person()));
-        session.remarks().stream().map(SessionRemark::by).forEach(all::add);
+        session.remarks().stream().flatMap(SessionRemark::people).forEach(all::add);
         session.agenda().stream()
                 .flatMap(it -> it.hands().stream())
                 .map(ShownHand::recordedBy)
@@ -174,9 +178,8 @@ class SessionViews {
                 at(seat.gone()),
                 seat.sat().stream()
                         .map(it -> new SessionView.StayView(
-                                who(it.person(), names), it.mode(), calendar.at(it.from()), at(it.until())))
-                        .toList(),
-                seat.isOf(standing.person()),
+                                who(it.person(), names), it.mode(), calendar.at(it.from()), at(it.until()), it.remote()))
+ .toList(), seat.isOf(standing.person()),
                 apology != null,
                 apology != null && (standing.runs() || apology.person().equals(standing.person()))
                         ? apology.grounds()
@@ -184,7 +187,12 @@ class SessionViews {
     }
 
     private SessionView.RemarkView remark(SessionRemark remark, Map<UUID, PersonView> names) {
-        return new SessionView.RemarkView(who(remark.by(), names), calendar.at(remark.at()), remark.text());
+        UUID speaker = remark.speaker();
+        return new SessionView.RemarkView(
+                who(remark.by(), names),
+                calendar.at(remark.at()),
+                words.remark(remark, it -> who(it, names).name(), LocaleContextHolder.getLocale()),
+                speaker.equals(remark.by()) ? null : who(speaker, names));
     }
 
     static SessionView.Who who(UUID id, Map<UUID, PersonView> names) {

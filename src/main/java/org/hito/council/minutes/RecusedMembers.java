@@ -1,0 +1,47 @@
+package org.hito.council.minutes;
+
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.round.RoundList;
+import org.hito.council.session.AgendaPoint;
+import org.hito.council.session.SessionRecords;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.springframework.stereotype.Component;
+
+/** Finds the members who are recused from a point of the minutes, and will nevertheless read its text. */
+@Component
+class RecusedMembers {
+
+    private final SessionRecords sessions;
+    private final RoundList rounds;
+    private final People people;
+
+    RecusedMembers(SessionRecords sessions, RoundList rounds, People people) {
+        this.sessions = sessions;
+        this.rounds = rounds;
+        this.people = people;
+    }
+
+    List<String> names(Minutes minutes, int point) {
+        Stream<UUID> items = minutes.session() == null
+                ? Stream.ofNullable(minutes.round())
+                        .filter(it -> point == 1)
+                        .map(it -> rounds.get(it).item().id())
+                : sessions.of(minutes.session()).agenda().stream()
+                        .filter(it -> it.number() == point)
+                        .map(AgendaPoint::item);
+        Set<UUID> recused = items.flatMap(it -> rounds.last(it).stream())
+                .flatMap(round -> round.roll().stream()
+                        .flatMap(it -> Stream.ofNullable(it.holder()))
+                        .filter(round::papersClosedTo))
+                .collect(Collectors.toSet());
+        return people.all(recused).values().stream()
+                .map(PersonView::displayName)
+                .sorted()
+                .toList();
+    }
+}
