@@ -54,7 +54,7 @@ class CouncilChangeNotices {
                         .map(role -> Notices.key(role, body.id()))
                         .toList(),
                 "council.rule-changed",
-                Map.of("council", body.name(), "from", from.toString(), "path", "/bodies/" + body.id() + "#rule-title"),
+                Map.of("council", body.name(), "from", from.toString(), "path", "/bodies/" + body.id()),
                 null);
     }
 }
