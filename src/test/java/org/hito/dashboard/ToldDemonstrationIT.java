@@ -159,7 +159,7 @@ class ToldDemonstrationIT {
         LocaleContextHolder.setLocale(Locale.forLanguageTag(language));
         Set<String> unnamed = new TreeSet<>();
         entries()
-                .forEach(stream -> stream.forEach(entry -> reading.lines(entry).stream()
+                .forEach(stream -> stream.forEach(entry -> lines(entry).stream()
                         .filter(it -> isUnnamed(it)
                                 || !it.technical() && ID.matcher(it.after()).matches())
                         .forEach(it -> unnamed.add(entry.event() + ": " + it.key()))));
@@ -177,7 +177,7 @@ class ToldDemonstrationIT {
         Set<String> seen = new HashSet<>();
         entries().forEach(stream -> stream.stream()
                 .filter(it -> it.data() != null && seen.add(it.event() + " " + it.reference()))
-                .forEach(entry -> reading.lines(erased(entry)).stream()
+                .forEach(entry -> lines(erased(entry)).stream()
                         .filter(it -> isUnnamed(it) || isRaw(it.after(), constants))
                         .forEach(it -> raw.add(entry.event() + " " + entry.reference() + ": " + it.key() + " = "
                                 + it.label() + ": " + it.after()))));
@@ -210,7 +210,7 @@ class ToldDemonstrationIT {
         Set<String> seen = new HashSet<>();
         entries().forEach(stream -> stream.stream()
                 .peek(it -> seen.add(it.event()))
-                .forEach(entry -> reading.lines(entry).stream()
+                .forEach(entry -> lines(entry).stream()
                         .filter(it -> !TYPED_IDENTIFIERS.contains(it.key()))
                         .filter(it -> isRaw(it.after(), constants)
                                 || it.after().equals("null")
@@ -245,7 +245,7 @@ class ToldDemonstrationIT {
         Set<String> seen = new HashSet<>();
         entries().forEach(stream -> stream.stream()
                 .filter(it -> it.event().equals("task.submitted") && seen.add(String.valueOf(it.reference())))
-                .flatMap(it -> inside(reading.form(
+                .flatMap(it -> inside(form(
                         String.valueOf(Objects.requireNonNull(it.data()).get("task")))))
                 .filter(it -> isRaw(it.line(), constants))
                 .forEach(it -> raw.add(it.path() + " = " + it.line())));
@@ -551,5 +551,17 @@ class ToldDemonstrationIT {
             }
         }
         return constants;
+    }
+
+    private List<EntryReading.Line> lines(HistoryEntry entry) {
+        return actor.as(auditor(), () -> reading.lines(entry));
+    }
+
+    private List<FormValue> form(String task) {
+        return actor.as(auditor(), () -> reading.form(task));
+    }
+
+    private Actor auditor() {
+        return Actor.person(as.view("auditor").id());
     }
 }
