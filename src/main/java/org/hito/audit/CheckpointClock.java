@@ -34,7 +34,8 @@ class CheckpointClock implements SmartLifecycle {
             RecordCheck records,
             Trail trail,
             TransactionTemplate transaction,
-            ApplicationEventPublisher events, MessageHold hold) {
+            ApplicationEventPublisher events,
+            MessageHold hold) {
         this.events = events;
         this.checkpoints = checkpoints;
         this.verifier = verifier;

@@ -209,7 +209,9 @@ public class RecordAlarms {
         String page = path.startsWith("/") ? path : null;
         String day = text(data.path("day"));
         Map<String, String> ids = new LinkedHashMap<>();
-        data.path("recordIds").properties().forEach(it -> ids.put(it.getKey(), it.getValue().asString("")));
+        data.path("recordIds")
+                .properties()
+                .forEach(it -> ids.put(it.getKey(), it.getValue().asString("")));
         List<Difference> differences = data.path("differences")
                 .valueStream()
                 .map(it -> new Difference(

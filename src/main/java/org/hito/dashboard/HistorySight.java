@@ -51,13 +51,34 @@ class HistorySight {
 
     /** All that a council reads in an entry about a project that was submitted to it: the stage, the totals and its conditions. */
     private static final Set<String> STAGE_AND_TOTALS = Set.of(
-            "project", "name", "reference", "kind", "stage", "gate", "decision", "decidedAt", "decidedBy", "gateRule",
-            "gateDecider", "score", "until", "heldUntil", "endedAt", "sentBack", "total", "released", "item", "sha256",
-            "condition", "text", "keeper");
+            "project",
+            "name",
+            "reference",
+            "kind",
+            "stage",
+            "gate",
+            "decision",
+            "decidedAt",
+            "decidedBy",
+            "gateRule",
+            "gateDecider",
+            "score",
+            "until",
+            "heldUntil",
+            "endedAt",
+            "sentBack",
+            "total",
+            "released",
+            "item",
+            "sha256",
+            "condition",
+            "text",
+            "keeper");
 
     /** What was entered in a task of a project. */
     private static final Set<String> ANSWERS = Set.of(
             "data", "before", "after", "inputs", "flags", "flagReasons", "answers", "unmet", "grounds", "evidence");
+
     private static final Set<String> TASK_OF_PROJECT = Set.of(
             "data",
             "inputs",
@@ -195,7 +216,11 @@ class HistorySight {
             }
             if (sight == Sight.BODY && isWorkOnProject(entry, data)) {
                 // what is before the council is read on the sheet that was frozen for it
-                return without(entry, data, entry.event().startsWith("task.") ? ANSWERS : allBut(STAGE_AND_TOTALS, data), Map.of());
+                return without(
+                        entry,
+                        data,
+                        entry.event().startsWith("task.") ? ANSWERS : allBut(STAGE_AND_TOTALS, data),
+                        Map.of());
             }
             boolean draft = sight == Sight.BODY
                     && (entry.seq() > submitted || closed.cover(entry.at()) || isUnsubmittedFile(entry, data));

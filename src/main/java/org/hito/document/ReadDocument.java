@@ -33,7 +33,8 @@ public class ReadDocument {
             ObjectProvider<DocumentReadRule> rules,
             ObjectProvider<ReadGrant> grants,
             SealedFiles sealed,
-            JdbcClient jdbc, TeamAccess team) {
+            JdbcClient jdbc,
+            TeamAccess team) {
         this.documents = documents;
         this.access = access;
         this.rules = rules;

@@ -97,9 +97,7 @@ public class ForgottenPassword {
                             null,
                             "identity.forgotten.letter",
                             Map.of("username", it.username()),
-                            passwords
-                                            .mailedLink(it.id())
-                                            .path()
+                            passwords.mailedLink(it.id()).path()
                                     + (to.equals("/") ? "" : "&to=" + URLEncoder.encode(to, StandardCharsets.UTF_8))));
                 }));
     }

@@ -23,7 +23,8 @@ public class FreshPassword {
             PasswordEncoder passwords,
             PersonRules rules,
             SignInThrottle throttle,
-            CurrentActor currentActor, Clock clock) {
+            CurrentActor currentActor,
+            Clock clock) {
         this.people = people;
         this.passwords = passwords;
         this.rules = rules;
@@ -48,14 +49,19 @@ public class FreshPassword {
         }
         throttle.succeeded(person.username, own);
         person.passwordDelay(clock.instant()).ifPresent(left -> {
-            throw rules.check().refuse("password", "min", left.plusHours(1).minusNanos(1).toHours()).refused();
+            throw rules.check()
+                    .refuse("password", "min", left.plusHours(1).minusNanos(1).toHours())
+                    .refused();
         });
         return true;
     }
 
     /** False while a password that was set through a mailed link is too recent to prove the identity. */
     public boolean isTrusted(UUID person) {
-        return people.findById(person).orElseThrow().passwordDelay(clock.instant()).isEmpty();
+        return people.findById(person)
+                .orElseThrow()
+                .passwordDelay(clock.instant())
+                .isEmpty();
     }
 
     /** Whether the acting person has a password at all. */

@@ -27,7 +27,13 @@ public class NewCredentials {
     private final CurrentActor actor;
     private final Clock clock;
 
-    NewCredentials(IdentityChecks checks, FreshPassword password, AccountMail mail, People people, CurrentActor actor, Clock clock) {
+    NewCredentials(
+            IdentityChecks checks,
+            FreshPassword password,
+            AccountMail mail,
+            People people,
+            CurrentActor actor,
+            Clock clock) {
         this.checks = checks;
         this.password = password;
         this.mail = mail;
@@ -63,7 +69,9 @@ public class NewCredentials {
 
     /** Empty if {@link #mayAdd} is true. */
     public Optional<Confirmation> confirmation(String page) {
-        return mayAdd(page) ? Optional.empty() : Optional.of(new Confirmation(page, password.exists(), checks.offers()));
+        return mayAdd(page)
+                ? Optional.empty()
+                : Optional.of(new Confirmation(page, password.exists(), checks.offers()));
     }
 
     /** Mails the owner, if there is an address. See {@link AccountMail#write} for the parameters. */

@@ -132,7 +132,9 @@ public class PasswordChange {
         transaction.executeWithoutResult(status -> {
             link.store(jdbc, person.id);
             if (delayed) {
-                jdbc.sql("UPDATE password_link SET delayed = true WHERE person = ?").param(person.id).update();
+                jdbc.sql("UPDATE password_link SET delayed = true WHERE person = ?")
+                        .param(person.id)
+                        .update();
             }
             trail.record(PeopleRegister.entry(event, person));
         });

@@ -117,7 +117,11 @@ class PeopleQueries {
                             row.getObject("token", UUID.class),
                             TokenScope.valueOf(row.getString("scope")),
                             topics == null ? null : List.of((String[]) topics.getArray()),
- areas == null ? null : Stream.of((String[]) areas.getArray()).map(TokenArea::valueOf).toList());
+                            areas == null
+                                    ? null
+                                    : Stream.of((String[]) areas.getArray())
+                                            .map(TokenArea::valueOf)
+                                            .toList());
                     return new TokenHolder(view(row, n), grant, used == null ? null : used.toInstant());
                 })
                 .optional();

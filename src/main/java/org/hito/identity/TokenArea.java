@@ -12,15 +12,31 @@ import org.springframework.security.web.util.matcher.RequestMatcher;
 public enum TokenArea {
     TABLES("/tables/**"),
     FINANCE(
-            "/contributions/**", "/charges/**", "/projects/*/spendings", "/initiatives/*/expenses", "/initiatives/*/funding",
-            "/actors/*/contributions", "/actors/*/statement*/**",
-            "GET /initiatives", "GET /projects", "GET /actors", "POST /documents",
+            "/contributions/**",
+            "/charges/**",
+            "/projects/*/spendings",
+            "/initiatives/*/expenses",
+            "/initiatives/*/funding",
+            "/actors/*/contributions",
+            "/actors/*/statement*/**",
+            "GET /initiatives",
+            "GET /projects",
+            "GET /actors",
+            "POST /documents",
             "GET /forms/{form:record-(?:contribution|receipt|spending|payment)|spend-contribution}"),
     INDICATORS(
-            "GET /indicators/*", "/indicators/*/measurements", "GET /initiatives/*/indicators", "/initiatives/*/measurements*/**",
-            "GET /initiatives", "POST /documents"),
+            "GET /indicators/*",
+            "/indicators/*/measurements",
+            "GET /initiatives/*/indicators",
+            "/initiatives/*/measurements*/**",
+            "GET /initiatives",
+            "POST /documents"),
     ORGANISATIONS(
-            "/actors", "/actors/*", "/actors/*/activity-codes", "/actors/*/contacts", "GET /forms/{form:register-actor|record-contact}"),
+            "/actors",
+            "/actors/*",
+            "/actors/*/activity-codes",
+            "/actors/*/contacts",
+            "GET /forms/{form:register-actor|record-contact}"),
     EVENTS("/events", "/event-types"),
     WEBHOOKS("/webhooks/**", "/event-types");
 
@@ -43,7 +59,8 @@ public enum TokenArea {
 
     private static RequestMatcher matcher(String route) {
         int path = route.indexOf('/');
-        HttpMethod method = path == 0 ? null : HttpMethod.valueOf(route.substring(0, path).strip());
+        HttpMethod method =
+                path == 0 ? null : HttpMethod.valueOf(route.substring(0, path).strip());
         return PathPatternRequestMatcher.pathPattern(method, "/api" + route.substring(path));
     }
 }

@@ -49,7 +49,9 @@ public class TokenPolicy {
                 Stream.of(TokenScope.values())
                         .filter(it -> it.permission(owner).isGranted())
                         .toList(),
-                Stream.of(TokenArea.values()).filter(it -> it != TokenArea.WEBHOOKS || owner.has(Role.ADMINISTRATOR)).toList(),
+                Stream.of(TokenArea.values())
+                        .filter(it -> it != TokenArea.WEBHOOKS || owner.has(Role.ADMINISTRATOR))
+                        .toList(),
                 usual.isAfter(last) ? last : usual,
                 last);
     }
@@ -132,11 +134,14 @@ public class TokenPolicy {
         return topics;
     }
 
-    private static @Nullable List<TokenArea> areas(@Nullable List<@Nullable String> sent, TokenScope scope, PersonRules.Check check) {
+    private static @Nullable List<TokenArea> areas(
+            @Nullable List<@Nullable String> sent, TokenScope scope, PersonRules.Check check) {
         if (sent == null) {
             return null;
         }
-        List<TokenArea> areas = Stream.of(TokenArea.values()).filter(it -> sent.contains(it.name())).toList();
+        List<TokenArea> areas = Stream.of(TokenArea.values())
+                .filter(it -> sent.contains(it.name()))
+                .toList();
         if (scope == TokenScope.WORKER) {
             check.refuse("areas", "hidden");
         } else if (sent.isEmpty()) {

@@ -25,8 +25,11 @@ public record TokenRequest(
         @Schema(description = "The topics of a WORKER token; every topic if absent") @Nullable
                 List<@Nullable String> topics,
         @ArraySchema(
-                arraySchema = @Schema(description = "The parts of the API that the token may call; all if absent"),
-                schema = @Schema(implementation = TokenArea.class)) @Nullable List<@Nullable String> areas,
+                        arraySchema =
+                                @Schema(description = "The parts of the API that the token may call; all if absent"),
+                        schema = @Schema(implementation = TokenArea.class))
+                @Nullable
+                List<@Nullable String> areas,
         @Schema(description = "For administrators: the service account that will own the token") @Nullable
                 UUID serviceAccount,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)

@@ -12,10 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param areas null for the whole API
  */
 public record TokenTerms(
-        UUID owner, @Nullable String name, TokenScope scope, Instant expiresAt, @Nullable List<String> topics, @Nullable List<TokenArea> areas) {
+        UUID owner,
+        @Nullable String name,
+        TokenScope scope,
+        Instant expiresAt,
+        @Nullable List<String> topics,
+        @Nullable List<TokenArea> areas) {
 
     /** A token that is not limited to some areas. */
-    public TokenTerms(UUID owner, @Nullable String name, TokenScope scope, Instant expiresAt, @Nullable List<String> topics) {
+    public TokenTerms(
+            UUID owner, @Nullable String name, TokenScope scope, Instant expiresAt, @Nullable List<String> topics) {
         this(owner, name, scope, expiresAt, topics, null);
     }
 }

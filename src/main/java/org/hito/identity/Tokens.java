@@ -74,7 +74,9 @@ public class Tokens {
             UUID id,
             @Nullable String name,
             TokenScope scope,
-            @Nullable List<String> topics, @Nullable List<TokenArea> areas, Instant createdAt,
+            @Nullable List<String> topics,
+            @Nullable List<TokenArea> areas,
+            Instant createdAt,
             Instant expiresAt,
             @Nullable Instant lastUsedAt,
             TokenOwner owner) {
@@ -110,7 +112,9 @@ public class Tokens {
         Made made = new Made(
                 UUID.randomUUID(), SecretToken.random(), terms.expiresAt().truncatedTo(ChronoUnit.MICROS));
         List<String> topics = terms.topics();
-        List<String> areas = terms.areas() == null ? null : terms.areas().stream().map(TokenArea::name).toList();
+        List<String> areas = terms.areas() == null
+                ? null
+                : terms.areas().stream().map(TokenArea::name).toList();
         jdbc.sql(
                         """
                         INSERT INTO access_token (id, person, hash, created_at, expires_at, name, scope, topics, areas)
@@ -131,7 +135,8 @@ public class Tokens {
                 .with("tokenName", terms.name())
                 .with("tokenScope", terms.scope().name())
                 .with("tokenExpiry", made.expiresAt.toString())
-                .with("tokenTopics", topics).with("tokenAreas", areas);
+                .with("tokenTopics", topics)
+                .with("tokenAreas", areas);
         return currentActor.as(Actor.person(issuer), () -> {
             trail.record(entry);
             return made;

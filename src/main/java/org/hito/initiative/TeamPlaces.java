@@ -14,7 +14,6 @@ import org.springframework.stereotype.Component;
 @Component
 class TeamPlaces implements SeatsToFill {
 
-
     private static final String VACANT =
             """
             SELECT i.id AS initiative, i.name, i.reference, beside.role FROM initiative i, unnest(?::text[]) AS beside (role)

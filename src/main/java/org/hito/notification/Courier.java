@@ -44,7 +44,8 @@ class Courier {
             NoticeTable notices,
             Kinds kinds,
             ObjectProvider<MailDoor> door,
-            Clock clock, MessageHold hold) {
+            Clock clock,
+            MessageHold hold) {
         this.mails = mails;
         this.readers = readers;
         this.notices = notices;

@@ -12,9 +12,7 @@ class MailRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("mail", "notification_mail")
-                .notCompared(
-                        "outgoing mail",
-                        "It is a queue, and is deleted after its retention period.")
+                .notCompared("outgoing mail", "It is a queue, and is deleted after its retention period.")
                 .events(
                         "notification.all-retried",
                         "notification.retried",

@@ -62,7 +62,8 @@ public class SendTestMail implements InputCommand<None, SendTestMail.TestMailReq
             Phrases phrases,
             Trail trail,
             TransactionTemplate transaction,
-            Clock clock, MessageHold hold) {
+            Clock clock,
+            MessageHold hold) {
         this.door = door.getIfAvailable();
         this.letters = letters;
         this.people = people;

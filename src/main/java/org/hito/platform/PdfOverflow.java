@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 final class PdfOverflow {
 
     /** What to try, in this order, until the document fits. Each step builds on the previous one. */
-    static final List<UnaryOperator<String>> REMEDIES = List.of(PdfOverflow::breakLongWords, PdfOverflow::breakAllCells);
+    static final List<UnaryOperator<String>> REMEDIES =
+            List.of(PdfOverflow::breakLongWords, PdfOverflow::breakAllCells);
 
     /** In the renderer's units, of which a CSS pixel has 20. Rounding and collapsed borders stay below it. */
     private static final int TOLERANCE = 60;

@@ -68,7 +68,8 @@ class SolvedAlarmsIT {
         found.add(alarm(9, null));
         Checkpoints checkpoints = mock(Checkpoints.class);
         when(checkpoints.alarms()).thenReturn(found);
-        SolvedAlarms alarms = new SolvedAlarms(checkpoints, mock(SearchCheck.class), people, jdbc, mock(RecordAlarms.class));
+        SolvedAlarms alarms =
+                new SolvedAlarms(checkpoints, mock(SearchCheck.class), people, jdbc, mock(RecordAlarms.class));
         UUID auditor = community.person("auditor", "AUDITOR");
 
         community.run(auditor, () -> {
@@ -92,7 +93,8 @@ class SolvedAlarmsIT {
         Checkpoints checkpoints = mock(Checkpoints.class);
         when(checkpoints.alarms())
                 .thenReturn(List.of(alarm(1, now.minus(Duration.ofDays(2))), alarm(2, now.plus(Duration.ofDays(1)))));
-        SolvedAlarms alarms = new SolvedAlarms(checkpoints, mock(SearchCheck.class), people, jdbc, mock(RecordAlarms.class));
+        SolvedAlarms alarms =
+                new SolvedAlarms(checkpoints, mock(SearchCheck.class), people, jdbc, mock(RecordAlarms.class));
         UUID auditor = community.person("auditor", "AUDITOR");
         jdbc.sql("INSERT INTO upkeep_alarms_put_away (person, until) VALUES (?, ?)")
                 .params(auditor, java.sql.Timestamp.from(now))

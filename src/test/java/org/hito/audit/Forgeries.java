@@ -16,7 +16,9 @@ public final class Forgeries {
      * @param statements SQL, one statement on each line; each must change a row
      */
     public static List<String> missed(RecordCheck records, JdbcTemplate jdbc, String kind, String statements) {
-        assertThat(records.differences(it -> it.name().equals(kind))).as("before any forgery").isEmpty();
+        assertThat(records.differences(it -> it.name().equals(kind)))
+                .as("before any forgery")
+                .isEmpty();
         List<String> missed = new ArrayList<>();
         for (String statement : statements.lines().toList()) {
             jdbc.execute("SAVEPOINT forgery");

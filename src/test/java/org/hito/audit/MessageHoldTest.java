@@ -107,7 +107,12 @@ class MessageHoldTest {
         assertThat(Answer.of(mvc, 200, get("/api/setup-warnings").with(as.person(admin))))
                 .contains("messages-held");
 
-        assertThat(Answer.of(mvc, 200, post("/backups/go-live").param(Confirmation.PARAMETER, "false").with(as.visitor(admin))))
+        assertThat(Answer.of(
+                        mvc,
+                        200,
+                        post("/backups/go-live")
+                                .param(Confirmation.PARAMETER, "false")
+                                .with(as.visitor(admin))))
                 .contains("destinatarios reales");
         assertThat(hold.isActive()).isTrue();
         Answer.of(mvc, 302, post("/backups/go-live").with(as.visitor(admin)));

@@ -61,7 +61,8 @@ class JarIT {
     @Test
     void its_licence_notices_name_every_library_in_it() throws IOException {
         try (JarFile jar = new JarFile(Server.JAR.toFile())) {
-            byte[] notices = jar.getInputStream(jar.getEntry("META-INF/THIRD-PARTY-NOTICES.txt")).readAllBytes();
+            byte[] notices = jar.getInputStream(jar.getEntry("META-INF/THIRD-PARTY-NOTICES.txt"))
+                    .readAllBytes();
             List<String> named = Pattern.compile("=\n[^ \n]+:(\\S+) (\\S+)\n")
                     .matcher(new String(notices, StandardCharsets.UTF_8))
                     .results()

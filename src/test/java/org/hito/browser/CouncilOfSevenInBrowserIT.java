@@ -152,7 +152,11 @@ class CouncilOfSevenInBrowserIT {
 
     private void there(Map<String, String> modes) {
         Visitor secretary = phone("secretary").open(session);
-        secretary.page.locator("select[id^=seat-]:has(option[value=''])").all().forEach(it -> it.selectOption("IN_PERSON"));
+        secretary
+                .page
+                .locator("select[id^=seat-]:has(option[value=''])")
+                .all()
+                .forEach(it -> it.selectOption("IN_PERSON"));
         modes.forEach((member, mode) -> secretary
                 .page
                 .locator("#seat-"

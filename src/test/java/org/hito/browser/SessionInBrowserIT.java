@@ -32,7 +32,11 @@ class SessionInBrowserIT {
             secretary.page.fill("#presenter-1", "Marta Ruiz");
             secretary.press("button.btn-primary");
             assertThat(secretary.text()).contains("Presented by Marta Ruiz");
-            secretary.page.locator("select[id^=seat-]:has(option[value=''])").all().forEach(it -> it.selectOption("IN_PERSON"));
+            secretary
+                    .page
+                    .locator("select[id^=seat-]:has(option[value=''])")
+                    .all()
+                    .forEach(it -> it.selectOption("IN_PERSON"));
             secretary.press("form[action$='/attendance'] button");
             secretary.press("#ask button[value=yes]");
             secretary.press("form[action$='/items/1/open'] button");

@@ -67,7 +67,9 @@ class ApiJourneyTest {
                                 + years(id).get(0).path("year").asInt())
                 .must(200)
                 .body();
-        JsonNode forCouncil = client.get("chair", "/api/initiatives/" + id + "/years/" + last.path("year").asInt())
+        JsonNode forCouncil = client.get(
+                        "chair",
+                        "/api/initiatives/" + id + "/years/" + last.path("year").asInt())
                 .must(200)
                 .body();
         assertThat(forCouncil.at("/end/farewell")).isEqualTo(last.at("/end/farewell"));

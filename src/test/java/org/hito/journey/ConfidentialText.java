@@ -38,7 +38,13 @@ final class ConfidentialText {
     private final List<String> pastPaths;
 
     /** @param routes every route, filled with the ids of the marked records */
-    ConfidentialText(JdbcTemplate jdbc, String initiative, List<String> projects, Set<String> routes, AsOfPaths asOf, Instant now) {
+    ConfidentialText(
+            JdbcTemplate jdbc,
+            String initiative,
+            List<String> projects,
+            Set<String> routes,
+            AsOfPaths asOf,
+            Instant now) {
         paths.addAll(routes);
         String history = "/initiatives/" + initiative + "/history/";
         jdbc.queryForList(
@@ -57,7 +63,8 @@ final class ConfidentialText {
                 "/api/search?q=" + MarkedProjects.DEBTOR,
                 "/search?q=" + MarkedRecords.MARK,
                 "/api/search?q=" + MarkedRecords.MARK));
-        projects.forEach(it -> paths.addAll(List.of("/projects/" + it + "/sheets/1", "/api/projects/" + it + "/sheets/1")));
+        projects.forEach(
+                it -> paths.addAll(List.of("/projects/" + it + "/sheets/1", "/api/projects/" + it + "/sheets/1")));
         // a moment after everything was marked, so that the past has all of it
         pastPaths = paths.stream()
                 .filter(it -> MONEY.matcher(it).matches() && asOf.isAsOf(it))

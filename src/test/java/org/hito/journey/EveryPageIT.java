@@ -252,7 +252,8 @@ class EveryPageIT {
         Crawler reader = crawlers.get(user);
         String path = "/api/projects/" + marked.ids.get("projects").get(index);
         JsonNode seen = JsonMapper.shared().readTree(reader.get(path).text());
-        JsonNode whole = JsonMapper.shared().readTree(crawlers.get("director").get(path).text());
+        JsonNode whole =
+                JsonMapper.shared().readTree(crawlers.get("director").get(path).text());
 
         for (String field : List.of("stage", "gate", "status", "budget", "summary", "objective")) {
             assertThat(seen.required(field)).as(field).isEqualTo(whole.required(field));

@@ -196,8 +196,10 @@ class SignInByMailTest {
         Cookie session = confirm(link(member), browser).getCookie("SESSION");
 
         assertThat(mayAddPasskey(session)).isFalse();
-        assertThat(send(post("/me/passkeys").with(csrf()).cookie(session)).getRedirectedUrl()).isEqualTo("/me/passkeys");
-        assertThat(send(get("/me/passkeys").cookie(session)).getContentAsString()).contains("La llave no se agregó");
+        assertThat(send(post("/me/passkeys").with(csrf()).cookie(session)).getRedirectedUrl())
+                .isEqualTo("/me/passkeys");
+        assertThat(send(get("/me/passkeys").cookie(session)).getContentAsString())
+                .contains("La llave no se agregó");
         assertThat(confirmPassword(session, "not the password")).contains("La contraseña no es correcta");
         assertThat(mayAddPasskey(session)).isFalse();
 
@@ -233,7 +235,8 @@ class SignInByMailTest {
         resetByMail(administrator);
 
         assertThat(mayAddPasskey(resetByLink(administrator, administrator))).isFalse();
-        assertThat(mayAddPasskey(resetByLink(administrator, as.view("admin").id()))).isTrue();
+        assertThat(mayAddPasskey(resetByLink(administrator, as.view("admin").id())))
+                .isTrue();
     }
 
     @Test
@@ -260,11 +263,15 @@ class SignInByMailTest {
 
     private Cookie resetByMail(UUID person) throws Exception {
         forgotten.ask(address(person), PAGE, person.toString()).join();
-        return send(form("/new-password", link(person)).param("password", PASSWORD)).getCookie("SESSION");
+        return send(form("/new-password", link(person)).param("password", PASSWORD))
+                .getCookie("SESSION");
     }
 
     private Cookie resetByLink(UUID person, UUID administrator) throws Exception {
-        String path = new Api(mvc, as).call(201, administrator, "POST /api/people/" + person + "/password-link", null).get("path").asString();
+        String path = new Api(mvc, as)
+                .call(201, administrator, "POST /api/people/" + person + "/password-link", null)
+                .get("path")
+                .asString();
         return send(post(path).with(csrf()).param("password", PASSWORD)).getCookie("SESSION");
     }
 
@@ -276,7 +283,11 @@ class SignInByMailTest {
 
     /** Returns the page that follows. */
     private String confirmPassword(Cookie session, String password) throws Exception {
-        send(post("/me/password-check").with(csrf()).cookie(session).param("password", password).param("to", "/me/passkeys"));
+        send(post("/me/password-check")
+                .with(csrf())
+                .cookie(session)
+                .param("password", password)
+                .param("to", "/me/passkeys"));
         return send(get("/me/passkeys").cookie(session)).getContentAsString();
     }
 
@@ -338,6 +349,8 @@ class SignInByMailTest {
 
     private void administer(int status, MockHttpServletRequestBuilder request, String json) {
         Answer.of(
-                mvc, status, request.contentType("application/json").content(json).with(as.person("admin")));
+                mvc,
+                status,
+                request.contentType("application/json").content(json).with(as.person("admin")));
     }
 }

@@ -47,7 +47,8 @@ public class SetupWarnings implements AwaitedActs {
             People people,
             Phrases phrases,
             MessageSource messages,
-            RegionProblems models, MessageHold hold) {
+            RegionProblems models,
+            MessageHold hold) {
         this.unknown = unknown;
         this.safety = safety;
         this.copies = copies;

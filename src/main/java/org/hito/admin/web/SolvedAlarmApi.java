@@ -37,7 +37,13 @@ class SolvedAlarmApi {
      * @param record the kind of a changed record, or null for an alarm about the audit log
      */
     @Schema(name = "SolvedAlarm")
-    record AlarmJson(String stream, long seq, String flaw, OffsetDateTime at, @Nullable OffsetDateTime solvedAt, @Nullable String record) {}
+    record AlarmJson(
+            String stream,
+            long seq,
+            String flaw,
+            OffsetDateTime at,
+            @Nullable OffsetDateTime solvedAt,
+            @Nullable String record) {}
 
     private final SolvedAlarms alarms;
     private final CommunityCalendar calendar;

@@ -63,10 +63,7 @@ class AssessmentApi {
     })
     @ExpensiveExport
     @Operation(summary = "Download the evidence folder of an assessment")
-    void evidence(
-            @PathVariable String id,
-            @PathVariable String scheme,
-            HttpServletResponse response)
+    void evidence(@PathVariable String id, @PathVariable String scheme, HttpServletResponse response)
             throws IOException {
         Assessor.Selection selection = assessor.select(id, scheme);
         response.setContentType("application/zip");

@@ -22,7 +22,12 @@ class BaselineWriter implements SmartLifecycle {
     private final JdbcClient jdbc;
     private final TransactionTemplate transaction;
 
-    BaselineWriter(RecordTypes types, RecordedBaselines recorded, Trail trail, JdbcClient jdbc, TransactionTemplate transaction) {
+    BaselineWriter(
+            RecordTypes types,
+            RecordedBaselines recorded,
+            Trail trail,
+            JdbcClient jdbc,
+            TransactionTemplate transaction) {
         this.types = types;
         this.recorded = recorded;
         this.trail = trail;
@@ -54,7 +59,9 @@ class BaselineWriter implements SmartLifecycle {
         if (!missing.isEmpty()) {
             missing.forEach(it -> it.entries().get().forEach(trail::record));
             trail.record(TrailEntry.of(AuditStream.SYSTEM, RecordedBaselines.EVENT)
-                    .with("baselines", missing.stream().map(Baseline::name).sorted().toList()));
+                    .with(
+                            "baselines",
+                            missing.stream().map(Baseline::name).sorted().toList()));
         }
     }
 

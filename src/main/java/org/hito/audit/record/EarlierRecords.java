@@ -174,7 +174,8 @@ public class EarlierRecords {
         }
         Set<Difference> today = new HashSet<>(records.last());
         alarms.compareAll(
-                day, () -> differences.stream().filter(it -> !today.contains(it)).toList());
+                day,
+                () -> differences.stream().filter(it -> !today.contains(it)).toList());
     }
 
     /** Files never change in their rows, and are hashed whenever they are handed out. */

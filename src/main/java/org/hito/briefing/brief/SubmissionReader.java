@@ -21,12 +21,18 @@ interface SubmissionReader {
      * @param previous null for a first submission, and if the reader is recused from the previous one
      */
     record Facts(
-            List<Line> amounts, List<Line> gaps, List<Line> risks,
+            List<Line> amounts,
+            List<Line> gaps,
+            List<Line> risks,
             Predicate<OpinionRequest> consultation,
             @Nullable Previous previous) {
 
         /** For a matter without method checks. */
-        Facts(List<Line> amounts, List<Line> risks, Predicate<OpinionRequest> consultation, @Nullable Previous previous) {
+        Facts(
+                List<Line> amounts,
+                List<Line> risks,
+                Predicate<OpinionRequest> consultation,
+                @Nullable Previous previous) {
             this(amounts, List.of(), risks, consultation, previous);
         }
     }

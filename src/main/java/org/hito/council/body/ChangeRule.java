@@ -51,7 +51,8 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
             CommunityCalendar calendar,
             BodyTrail trail,
             CurrentActor currentActor,
-            Clock clock, CouncilChangeNotices notices) {
+            Clock clock,
+            CouncilChangeNotices notices) {
         this.administration = administration;
         this.table = table;
         this.versions = versions;

@@ -21,10 +21,10 @@ import org.springframework.stereotype.Component;
 @Component
 class QuorumWarning implements TaskAside {
 
-    private static final Set<String> SUBMISSIONS =
-            Set.of("submit-milestone", "plan-year", "report-year");
+    private static final Set<String> SUBMISSIONS = Set.of("submit-milestone", "plan-year", "report-year");
     /** Goes to the council only if the amount that the form asks for is large. */
     private static final String PROJECT = "formulate-project";
+
     private static final Call WRITTEN_VOTE = new Call(false, false);
 
     private final Initiatives initiatives;
@@ -52,7 +52,10 @@ class QuorumWarning implements TaskAside {
         }
         return obstacle(initiatives.get(task.initiativeId()))
                 .map(it -> it.in(texts, LocaleContextHolder.getLocale()))
-.map(it -> project ? texts.getMessage("council.warning.large-project", new Object[] {it}, LocaleContextHolder.getLocale()) : it)
+                .map(it -> project
+                        ? texts.getMessage(
+                                "council.warning.large-project", new Object[] {it}, LocaleContextHolder.getLocale())
+                        : it)
                 .stream()
                 .toList();
     }

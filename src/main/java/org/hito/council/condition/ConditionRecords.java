@@ -109,9 +109,7 @@ class ConditionRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("condition", "council_condition")
-                .notCompared(
-                        "motions about conditions that wait for a session",
-                        "The vote on the motion is compared.")
+                .notCompared("motions about conditions that wait for a session", "The vote on the motion is compared.")
                 .liveTable(ConditionLiveTable.of(conditions))
                 .searchable(Searchable.of("condition", "council_condition it", "it.text", "/conditions/{it.id}")
                         .inInitiative("(SELECT initiative FROM council_item WHERE id = it.item)")

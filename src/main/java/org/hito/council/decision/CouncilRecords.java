@@ -158,9 +158,7 @@ class CouncilRecords implements RecordDeclaration {
         return List.of(
                 RecordType.of("item", "council_item")
                         .comparedAs("question")
-                        .notCompared(
-                                "planned reviews of decisions",
-                                "They are reminders and decide nothing.")
+                        .notCompared("planned reviews of decisions", "They are reminders and decide nothing.")
                         .parts("council_review")
                         .readableBy(READERS)
                         .events(
@@ -176,7 +174,7 @@ class CouncilRecords implements RecordDeclaration {
                         .notCompared(
                                 "the notes of votes by phone, and secret ballots while their vote is open",
                                 "The ballot of a vote by phone is compared. A secret ballot is never logged; its "
-                                + "count is.")
+                                        + "count is.")
                         .parts("council_phoned_vote", "council_sealed_vote")
                         .readableBy(ReadRule.BALLOT)
                         .events(

@@ -49,7 +49,7 @@ final class DecisionRows {
               ORDER BY o.submitted_at DESC, x.number DESC LIMIT 1) newer ON true
             WHERE r.status = 'CLOSED'
             """
-                    .formatted(ReaderScope.STANDS_ASIDE);
+                            .formatted(ReaderScope.STANDS_ASIDE);
 
     private DecisionRows() {}
 }

@@ -91,7 +91,9 @@ final class AttendanceText {
 
     private String mode(SessionSeat seat, Stay stay) {
         return stay.mode() == AttendanceMode.SUBSTITUTE
-                ? words.say(stay.remote() ? "attended.for.remote" : "attended.for", words.name(stay.represents() == null ? seat.holder() : stay.represents()))
+                ? words.say(
+                        stay.remote() ? "attended.for.remote" : "attended.for",
+                        words.name(stay.represents() == null ? seat.holder() : stay.represents()))
                 : words.say("attended." + stay.mode());
     }
 

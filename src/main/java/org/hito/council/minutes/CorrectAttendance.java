@@ -40,7 +40,12 @@ public class CorrectAttendance
     private final SessionRecords sessions;
     private final Attendees attendees;
 
-    CorrectAttendance(AttendanceCorrections corrections, DraftMinutes drafts, DraftDesk desk, SessionRecords sessions, Attendees attendees) {
+    CorrectAttendance(
+            AttendanceCorrections corrections,
+            DraftMinutes drafts,
+            DraftDesk desk,
+            SessionRecords sessions,
+            Attendees attendees) {
         this.corrections = corrections;
         this.drafts = drafts;
         this.desk = desk;
@@ -86,7 +91,13 @@ public class CorrectAttendance
         corrections.apply(
                 session,
                 new AttendanceCorrections.Correction(
-                        Ids.of(seat, "problem.seat-not-found"), input.stay(), mode, arrived, left, replacement, grounds));
+                        Ids.of(seat, "problem.seat-not-found"),
+                        input.stay(),
+                        mode,
+                        arrived,
+                        left,
+                        replacement,
+                        grounds));
         drafts.updateSigners(minutes, session);
         desk.redraft(minutes, drafts.rewrite(session, minutes.number()));
         return new DraftId(minutes.id());

@@ -60,7 +60,8 @@ class GatherSources {
             ItemTitles titles,
             OwnWords own,
             PhonedVotes phonedVotes,
-            JdbcClient jdbc, Memberships memberships) {
+            JdbcClient jdbc,
+            Memberships memberships) {
         this.bodies = bodies;
         this.rounds = rounds;
         this.initiatives = initiatives;
@@ -101,9 +102,9 @@ class GatherSources {
                 attendants.apologies(session.id()).stream().map(Apology::person).collect(Collectors.toSet()),
                 approvals(items.keySet()),
                 phoned,
- memberships.of(session),
- titles,
- own);
+                memberships.of(session),
+                titles,
+                own);
     }
 
     /** With the due dates that were voted, because the stored ones move with each extension. */

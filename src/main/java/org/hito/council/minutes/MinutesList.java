@@ -94,7 +94,10 @@ public class MinutesList implements MinutesOfSession {
                 .params(asked, asked)
                 .query(UUID.class)
                 .list();
-        return table.all(ids).stream().filter(minutesAccess::sees).filter(logs::isWhole).toList();
+        return table.all(ids).stream()
+                .filter(minutesAccess::sees)
+                .filter(logs::isWhole)
+                .toList();
     }
 
     /** The minutes as they stand; for whoever tells their signers of them. */

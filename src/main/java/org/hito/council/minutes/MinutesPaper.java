@@ -48,7 +48,8 @@ public class MinutesPaper {
             People people,
             MessageSource texts,
             CommunityCalendar calendar,
-            KnownDifferences differences, VotingLogAccess logs) {
+            KnownDifferences differences,
+            VotingLogAccess logs) {
         this.differences = differences;
         this.table = table;
         this.signed = signed;

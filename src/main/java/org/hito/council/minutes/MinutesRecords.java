@@ -50,9 +50,7 @@ class MinutesRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("minutes", "council_minutes")
-                .notCompared(
-                        "draft minutes and their comments",
-                        "Drafts change freely. Approved minutes are compared.")
+                .notCompared("draft minutes and their comments", "Drafts change freely. Approved minutes are compared.")
                 .searchable(Searchable.of(
                                 "minutes",
                                 "council_minutes it JOIN council_body b ON b.id = it.body",
@@ -86,8 +84,8 @@ class MinutesRecords implements RecordDeclaration {
                         "council.minutes-signature-refused",
                         "council.minutes-signed",
                         MinutesTrail.SIGNERS_CHANGED,
- "council.minutes-worded",
- "council.vote-told")
+                        "council.minutes-worded",
+                        "council.vote-told")
                 .with(minutesEvents())
                 .retainedAs(DECISIONS)
                 .page("/minutes/{id}")

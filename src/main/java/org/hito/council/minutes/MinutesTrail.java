@@ -83,9 +83,8 @@ class MinutesTrail {
     }
 
     void signersChanged(Minutes minutes, UUID chair, UUID secretary) {
-        trail.record(of(minutes, SIGNERS_CHANGED)
-                .with("chair", chair.toString())
-                .with("secretary", secretary.toString()));
+        trail.record(
+                of(minutes, SIGNERS_CHANGED).with("chair", chair.toString()).with("secretary", secretary.toString()));
     }
 
     void approved(Minutes minutes, Minutes.Approval approval) {

@@ -39,7 +39,8 @@ final class QuorumText {
         }
         if (session.mode() == SessionMode.REMOTE || stays().anyMatch(Stay::remote)) {
             String identity = words.say("remote.identity");
-            lines.add(advisory ? identity : words.say(lasted() ? "remote.quorum" : "remote.no-quorum") + " " + identity);
+            lines.add(
+                    advisory ? identity : words.say(lasted() ? "remote.quorum" : "remote.no-quorum") + " " + identity);
         }
         return words.section(advisory ? "roll-call" : "quorum", lines).as(MinutesText.Section.QUORUM);
     }

@@ -77,7 +77,8 @@ final class SessionMinutes {
     private SessionMode mode() {
         boolean asConvened = session.seats().stream()
                 .flatMap(it -> it.sat().stream())
-                .allMatch(it -> it.choice() == AttendanceChoice.SUBSTITUTE || it.remote() == (session.mode() == SessionMode.REMOTE));
+                .allMatch(it -> it.choice() == AttendanceChoice.SUBSTITUTE
+                        || it.remote() == (session.mode() == SessionMode.REMOTE));
         return asConvened ? session.mode() : SessionMode.MIXED;
     }
 
@@ -101,9 +102,7 @@ final class SessionMinutes {
     }
 
     private Part statements() {
-        List<String> lines = session.remarks().stream()
-                .map(this::statement)
-                .toList();
+        List<String> lines = session.remarks().stream().map(this::statement).toList();
         return words.section("remarks", lines.isEmpty() ? List.of(words.say("remarks.none")) : lines);
     }
 

@@ -65,7 +65,8 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
             CurrentActor currentActor,
             Clock clock,
             MinutesContext.Loader loader,
-            IdentityChecks checks, MessageSource texts) {
+            IdentityChecks checks,
+            MessageSource texts) {
         this.table = table;
         this.trail = trail;
         this.close = close;

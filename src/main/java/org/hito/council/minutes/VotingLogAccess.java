@@ -93,7 +93,8 @@ public class VotingLogAccess {
     }
 
     private static MinutesText.Table withoutReasons(MinutesText.Table table) {
-        UnaryOperator<List<String>> open = row -> row.stream().limit(OPEN_COLUMNS).toList();
+        UnaryOperator<List<String>> open =
+                row -> row.stream().limit(OPEN_COLUMNS).toList();
         return new MinutesText.Table(
                 open.apply(table.columns()), table.rows().stream().map(open).toList());
     }

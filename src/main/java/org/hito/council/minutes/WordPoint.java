@@ -88,7 +88,8 @@ public class WordPoint
             PointComments comments,
             CurrentActor currentActor,
             Clock clock,
-            Bodies bodies, RecusedMembers recused) {
+            Bodies bodies,
+            RecusedMembers recused) {
         this.drafts = drafts;
         this.desk = desk;
         this.table = table;

@@ -13,9 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Rulers {
 
-    private static final Comparator<RollSeat> PRECEDENCE = Comparator.comparing(
-                    (RollSeat seat) -> !seat.chairsToday())
-            .thenComparing(RollSeat::ordinal);
+    private static final Comparator<RollSeat> PRECEDENCE =
+            Comparator.comparing((RollSeat seat) -> !seat.chairsToday()).thenComparing(RollSeat::ordinal);
 
     private Rulers() {}
 
@@ -40,7 +39,8 @@ final class Rulers {
             return seats.filter(RollSeat::holderSits).findFirst().map(RollSeat::holder);
         }
         return seats.filter(RollSeat::attending)
-                .flatMap(seat -> Stream.ofNullable(room.sitting().get(seat.seat())).filter(seat::admits))
+                .flatMap(seat ->
+                        Stream.ofNullable(room.sitting().get(seat.seat())).filter(seat::admits))
                 .min(Comparator.comparing(person -> !person.equals(room.chair())));
     }
 }

@@ -35,7 +35,13 @@ public class AddRemark implements InputCommand<SessionContext, SentWords, None> 
     private final Clock clock;
     private final Attendees attendees;
 
-    AddRemark(SessionAccess access, SessionWriter writer, SessionTrail trail, CurrentActor currentActor, Clock clock, Attendees attendees) {
+    AddRemark(
+            SessionAccess access,
+            SessionWriter writer,
+            SessionTrail trail,
+            CurrentActor currentActor,
+            Clock clock,
+            Attendees attendees) {
         this.access = access;
         this.writer = writer;
         this.trail = trail;

@@ -45,9 +45,9 @@ public class AttendanceCorrections {
             UUID seat,
             @Nullable Integer stay,
             AttendanceChoice choice,
- @Nullable LocalTime arrived,
- @Nullable LocalTime left,
- @Nullable UUID replacement,
+            @Nullable LocalTime arrived,
+            @Nullable LocalTime left,
+            @Nullable UUID replacement,
             String grounds) {}
 
     private final SessionTable table;
@@ -97,7 +97,8 @@ public class AttendanceCorrections {
                 EditField.choice(
                         "mode",
                         "council.session.attendance",
-                        stay.map(Stay::choice).orElse(AttendanceChoice.ABSENT), "AttendanceChoice"),
+                        stay.map(Stay::choice).orElse(AttendanceChoice.ABSENT),
+                        "AttendanceChoice"),
                 EditField.of(
                         "arrived",
                         "council.attendance.arrived",

@@ -101,7 +101,8 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
                         planned.toLocalTime().truncatedTo(ChronoUnit.MINUTES)),
                 EditField.of(
                         "place", "council.session.move.place", context.session().place()),
-                EditField.choice("mode", "council.session.move.mode", context.session().mode(), "SessionMode"),
+                EditField.choice(
+                        "mode", "council.session.move.mode", context.session().mode(), "SessionMode"),
                 EditField.of("grounds", "council.session.add.grounds", null));
     }
 
@@ -123,8 +124,11 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
     public None execute(SessionContext context, SentMove input, InputCheck check) {
         Session before = context.session();
         String place = input.place() == null ? before.place() : check.text("place", input.place(), MAX_PLACE);
-        SessionMode mode = input.mode() == null ? before.mode() : check.choice("mode", input.mode(), SessionMode.values());
-        LocalDate day = input.place() == null && input.mode() == null ? check.day("date", input.date()) : check.optionalDay("date", input.date());
+        SessionMode mode =
+                input.mode() == null ? before.mode() : check.choice("mode", input.mode(), SessionMode.values());
+        LocalDate day = input.place() == null && input.mode() == null
+                ? check.day("date", input.date())
+                : check.optionalDay("date", input.date());
         LocalTime time = check.optionalTime("time", input.time(), "09:00");
         String urgency = check.optionalGrounds(input.grounds());
         check.validate();

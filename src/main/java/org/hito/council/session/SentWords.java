@@ -39,7 +39,8 @@ public record SentWords(
                         take(rest, "grounds"),
                         take(rest, "text"),
                         take(rest, "then"),
-                        take(rest, "closes"), take(rest, "member"),
+                        take(rest, "closes"),
+                        take(rest, "member"),
                         null);
         if (others != null) {
             rest.putAll(others);

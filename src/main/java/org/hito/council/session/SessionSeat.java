@@ -67,7 +67,8 @@ public record SessionSeat(
 
     /** Like {@link #now}, as the attendance form shows it. */
     public AttendanceChoice choice() {
-        return AttendanceChoice.of(now(), !stays.isEmpty() && stays.get(stays.size() - 1).remote());
+        return AttendanceChoice.of(
+                now(), !stays.isEmpty() && stays.get(stays.size() - 1).remote());
     }
 
     /** Who was in the room for it, from when to when; a session that kept the last one only knows no more. */
@@ -88,12 +89,11 @@ public record SessionSeat(
         }
         UUID who = Objects.requireNonNull(next.bySubstitute() ? substitute : holder);
         return with(
- next.mode(), who,
+                next.mode(),
+                who,
                 arrived == null ? at : arrived,
                 null,
-                Stream.concat(
-                                before.stream(),
-                                Stream.of(Stay.of(next, who, at, null, holder)))
+                Stream.concat(before.stream(), Stream.of(Stay.of(next, who, at, null, holder)))
                         .toList());
     }
 

@@ -78,7 +78,9 @@ class SessionTrail {
     }
 
     void relocated(Session session, SessionMode mode, String place) {
-        trail.record(of(session, "council.session-relocated").with("mode", mode.name()).with("place", place));
+        trail.record(of(session, "council.session-relocated")
+                .with("mode", mode.name())
+                .with("place", place));
     }
 
     /** Somebody came, left, or is represented from now on. */

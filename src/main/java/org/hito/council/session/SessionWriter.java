@@ -210,8 +210,8 @@ class SessionWriter {
                 remark.by(),
                 Timestamp.from(remark.at()),
                 remark.text(),
- remark.member(),
- remark.correction() == null ? null : remark.correction().name());
+                remark.member(),
+                remark.correction() == null ? null : remark.correction().name());
     }
 
     void end(UUID session, SessionStatus status, UUID by, @Nullable String grounds, Instant at) {

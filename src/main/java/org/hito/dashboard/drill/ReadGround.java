@@ -54,7 +54,8 @@ class ReadGround {
             Projects projects,
             ProjectList projectList,
             RoundList rounds,
-            YearTold year, TeamAccess team) {
+            YearTold year,
+            TeamAccess team) {
         this.bodies = bodies;
         this.firms = firms;
         this.formerNames = formerNames;

@@ -33,10 +33,7 @@ class ListDownloads implements HandlerInterceptor, WebMvcConfigurer {
     private final CommunityCalendar calendar;
     private final MessageSource texts;
 
-    ListDownloads(
-            @Lazy KnownDifferences differences,
-            @Lazy CommunityCalendar calendar,
-            MessageSource texts) {
+    ListDownloads(@Lazy KnownDifferences differences, @Lazy CommunityCalendar calendar, MessageSource texts) {
         this.differences = differences;
         this.calendar = calendar;
         this.texts = texts;
@@ -66,8 +63,7 @@ class ListDownloads implements HandlerInterceptor, WebMvcConfigurer {
     }
 
     /** @param page the page that shows the same records; its integrity warning goes into the file */
-    void xlsx(List<ListExport<?>> lists, String page, HttpServletResponse response)
-            throws IOException {
+    void xlsx(List<ListExport<?>> lists, String page, HttpServletResponse response) throws IOException {
         // built before anything is sent, so that a failure gives an error page and not half a file
         byte[] file =
                 new ListWorkbook(texts, LocaleContextHolder.getLocale(), calendar.zone()).write(lists, warning(page));
@@ -77,8 +73,7 @@ class ListDownloads implements HandlerInterceptor, WebMvcConfigurer {
     }
 
     /** For a list of texts, numbers and dates. */
-    void csv(ListExport<?> list, String page, HttpServletResponse response)
-            throws IOException {
+    void csv(ListExport<?> list, String page, HttpServletResponse response) throws IOException {
         String warning = warning(page);
         attach(list, "csv", response);
         response.setContentType("text/csv;charset=UTF-8");

@@ -74,7 +74,8 @@ class ProjectPage {
         model.addAttribute("way", GateLine.of(view));
         model.addAttribute(
                 "steps", access.seesWork(project) ? nextSteps.ofProject(project.initiative(), project.id()) : null);
-        PageOf<Spending> spent = access.seesExpenses(project) ? spendings.page(project.id(), after, SPENDINGS) : PageOf.empty();
+        PageOf<Spending> spent =
+                access.seesExpenses(project) ? spendings.page(project.id(), after, SPENDINGS) : PageOf.empty();
         model.addAttribute("spendings", spent);
         model.addAttribute("receipts", receipts(project, spent.items()));
         model.addAttribute("maySpend", commands.permits(RecordSpending.class, project));

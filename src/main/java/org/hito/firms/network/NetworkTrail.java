@@ -34,7 +34,8 @@ class NetworkTrail {
     }
 
     void joined(FirmNetwork it, String firm, String day) {
-        trail.record(withMembers(it, "business.network-joined").with("firm", firm).with("day", day));
+        trail.record(
+                withMembers(it, "business.network-joined").with("firm", firm).with("day", day));
     }
 
     void left(FirmNetwork it, String firm, String day, @Nullable String grounds) {

@@ -14,9 +14,7 @@ class FirmQuestionRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("firm-question", "business_question")
-                .notCompared(
-                        "open questions to firms",
-                        "They are reminders. The answers are compared.")
+                .notCompared("open questions to firms", "They are reminders. The answers are compared.")
                 .readableBy(TEAM)
                 .events("business.firm-to-call", "business.firm-written-to", "business.question-withdrawn")
                 .processes(TEAM, "firm-call")

@@ -82,9 +82,8 @@ class CommunityRecords implements RecordDeclaration {
     }
 
     private Baseline baseline(String setting) {
-        return new Baseline(
-                baselineName(setting),
-                () -> neverLogged(setting).map(it -> stored(setting, it)).stream().toList());
+        return new Baseline(baselineName(setting), () -> neverLogged(setting).map(it -> stored(setting, it)).stream()
+                .toList());
     }
 
     private static String baselineName(String setting) {
@@ -104,7 +103,8 @@ class CommunityRecords implements RecordDeclaration {
         public List<Row> all() {
             Set<String> recorded = baselines.names();
             List<String> awaitingBaseline = STORED_BY_UPGRADES.stream()
-                    .filter(it -> !recorded.contains(baselineName(it)) && neverLogged(it).isPresent())
+                    .filter(it -> !recorded.contains(baselineName(it))
+                            && neverLogged(it).isPresent())
                     .toList();
             return jdbc
                     .sql(SETTINGS)
@@ -115,7 +115,8 @@ class CommunityRecords implements RecordDeclaration {
                             PAGE))
                     .list()
                     .stream()
-                    .filter(it -> !awaitingBaseline.contains(String.valueOf(it.ids().get(NAME))))
+                    .filter(it ->
+                            !awaitingBaseline.contains(String.valueOf(it.ids().get(NAME))))
                     .toList();
         }
 

@@ -12,9 +12,7 @@ class PasskeyRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("passkey", "passkey")
-                .notCompared(
-                        "passkeys",
-                        "Credentials are never logged. Adding and removing one is.")
+                .notCompared("passkeys", "Credentials are never logged. Adding and removing one is.")
                 .events("identity.passkey-added", "identity.passkey-removed", "identity.passkeys-taken"));
     }
 }

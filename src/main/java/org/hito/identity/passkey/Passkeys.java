@@ -56,7 +56,8 @@ public class Passkeys implements SecondFactor, IdentityCheckSource {
             People people,
             ObjectProvider<SeatsOfPerson> seats,
             CurrentActor currentActor,
-            Trail trail, NewCredentials credentials) {
+            Trail trail,
+            NewCredentials credentials) {
         this.table = table;
         this.ceremony = ceremony;
         this.rule = rule;

@@ -50,7 +50,8 @@ public class Arrivals {
             People people,
             CurrentActor currentActor,
             Trail trail,
-            ApplicationEventPublisher events, NewCredentials credentials) {
+            ApplicationEventPublisher events,
+            NewCredentials credentials) {
         this.accounts = accounts;
         this.rules = rules;
         this.byRule = byRule;
@@ -97,7 +98,8 @@ public class Arrivals {
             newcomers.arrived(account);
             // Somebody who accepts an invitation is not signed in yet, and has no other credential.
             if (person.equals(currentActor.get().person())) {
-                credentials.announce(person, "identity.elsewhere.letter", providers.name(account.provider()), MyAccounts.PAGE);
+                credentials.announce(
+                        person, "identity.elsewhere.letter", providers.name(account.provider()), MyAccounts.PAGE);
             }
         }
         follow(person, known.map(JoinedAccounts.Joined::id).orElseGet(() -> accounts.add(person, account)), account);

@@ -13,8 +13,7 @@ class NewcomerRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("newcomer", "newcomer")
                 .notCompared(
-                        "people who wait to be let in",
-                        "They have no access. The account that they get is compared.")
+                        "people who wait to be let in", "They have no access. The account that they get is compared.")
                 .events(
                         "identity.account-joined",
                         "identity.account-left",

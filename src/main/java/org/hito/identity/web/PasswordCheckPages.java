@@ -30,15 +30,19 @@ class PasswordCheckPages {
     }
 
     @PostMapping("/me/password-check")
-    String check(@RequestParam(defaultValue = "") @Secret String password, @RequestParam @Nullable String to,
-            HttpSession session, RedirectAttributes redirect) {
+    String check(
+            @RequestParam(defaultValue = "") @Secret String password,
+            @RequestParam @Nullable String to,
+            HttpSession session,
+            RedirectAttributes redirect) {
         try {
             if (!Idempotency.preparing(() -> passwords.isOfActing(password))) {
                 throw passwords.wrong();
             }
             credentials.presented(session, IdentityCheck.CheckMethod.PASSWORD);
         } catch (FieldsRefused refused) {
-            redirect.addFlashAttribute("passwordProblem", refused.errors().get(0).message());
+            redirect.addFlashAttribute(
+                    "passwordProblem", refused.errors().get(0).message());
         }
         return "redirect:" + OwnPath.checked(to);
     }

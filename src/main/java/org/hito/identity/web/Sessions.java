@@ -51,7 +51,8 @@ public class Sessions {
             ObjectProvider<SecondFactor> second,
             SecurityContextRepository contexts,
             CsrfTokenRepository csrfTokens,
-            Clock clock, NewCredentials credentials) {
+            Clock clock,
+            NewCredentials credentials) {
         this.signIn = signIn;
         this.people = people;
         this.second = second;
@@ -78,7 +79,8 @@ public class Sessions {
      *
      * @param method null after a mailed link
      */
-    private record HalfIn(UUID person, @Nullable Elsewhere elsewhere, Instant since, @Nullable CheckMethod method) implements Serializable {
+    private record HalfIn(UUID person, @Nullable Elsewhere elsewhere, Instant since, @Nullable CheckMethod method)
+            implements Serializable {
 
         @Serial
         private static final long serialVersionUID = 1;
@@ -111,7 +113,12 @@ public class Sessions {
         begin(person, null, null, request, response);
     }
 
-    private void begin(PersonView person, @Nullable Elsewhere elsewhere, @Nullable CheckMethod method, HttpServletRequest request, HttpServletResponse response) {
+    private void begin(
+            PersonView person,
+            @Nullable Elsewhere elsewhere,
+            @Nullable CheckMethod method,
+            HttpServletRequest request,
+            HttpServletResponse response) {
         if (second.stream().anyMatch(it -> it.askedOf(person, knowPasskeys(request)))) {
             end(request, response);
             request.getSession().setAttribute(HALF_IN, new HalfIn(person.id(), elsewhere, clock.instant(), method));
@@ -137,7 +144,9 @@ public class Sessions {
 
     /** Whether the first step of the sign-in was strong enough to create the required passkey. */
     public boolean mayCreateSecondFactor(HttpServletRequest request) {
-        return half(request).filter(it -> it.method != null && credentials.proves(it.person, it.method)).isPresent();
+        return half(request)
+                .filter(it -> it.method != null && credentials.proves(it.person, it.method))
+                .isPresent();
     }
 
     /** Whoever was half in has shown the rest. */
@@ -148,7 +157,8 @@ public class Sessions {
     /** A session that was there before is thrown away with its id, so that nobody can hand out one beforehand. */
     void enter(
             PersonView person,
-            @Nullable Elsewhere elsewhere, @Nullable CheckMethod method,
+            @Nullable Elsewhere elsewhere,
+            @Nullable CheckMethod method,
             HttpServletRequest request,
             HttpServletResponse response) {
         if (elsewhere == null) {

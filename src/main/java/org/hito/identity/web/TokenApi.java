@@ -73,13 +73,16 @@ class TokenApi {
             Instant expiresAt,
             @Nullable String name,
             TokenScope scope,
-            @Nullable List<String> topics, @Nullable List<TokenArea> areas) {}
+            @Nullable List<String> topics,
+            @Nullable List<TokenArea> areas) {}
 
     record OwnToken(
             UUID id,
             @Nullable String name,
             TokenScope scope,
-            @Nullable List<String> topics, @Nullable List<TokenArea> areas, Instant createdAt,
+            @Nullable List<String> topics,
+            @Nullable List<TokenArea> areas,
+            Instant createdAt,
             Instant expiresAt,
             @Nullable Instant lastUsedAt,
             boolean current) {}
@@ -112,7 +115,13 @@ class TokenApi {
         Tokens.Made made = tokens.make(known.id(), terms);
         return ResponseEntity.status(HttpStatus.CREATED)
                 .body(new NewToken(
-                        made.id(), made.token(), made.expiresAt(), terms.name(), terms.scope(), terms.topics(), terms.areas()));
+                        made.id(),
+                        made.token(),
+                        made.expiresAt(),
+                        terms.name(),
+                        terms.scope(),
+                        terms.topics(),
+                        terms.areas()));
     }
 
     @GetMapping
@@ -124,7 +133,8 @@ class TokenApi {
                                 it.id(),
                                 it.name(),
                                 it.scope(),
-                                it.topics(), it.areas(),
+                                it.topics(),
+                                it.areas(),
                                 it.createdAt(),
                                 it.expiresAt(),
                                 it.lastUsedAt(),

@@ -35,6 +35,7 @@ class TokenFilter extends OncePerRequestFilter {
 
     /** Here a WORKER token does, because Camunda's Spring starter sends nothing else. */
     private static final RequestMatcher ENGINE = PathPatternRequestMatcher.pathPattern("/api/engine/**");
+
     private static final Set<String> SAFE_METHODS = Set.of("GET", "HEAD", "OPTIONS");
     private static final String BEARER = "Bearer ";
 
@@ -81,7 +82,9 @@ class TokenFilter extends OncePerRequestFilter {
                 .unless(
                         scope == TokenScope.WORKER && !ENGINE.matches(request),
                         () -> new NotAllowed("problem.token-works-only"))
-.unless(areas != null && !TokenArea.covers(areas, request), () -> new NotAllowed("problem.token-area", String.valueOf(areas)));
+                .unless(
+                        areas != null && !TokenArea.covers(areas, request),
+                        () -> new NotAllowed("problem.token-area", String.valueOf(areas)));
     }
 
     private static void authenticate(TokenHolder holder) {

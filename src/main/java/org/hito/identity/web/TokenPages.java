@@ -51,7 +51,11 @@ class TokenPages {
      * @param areas the ticked boxes, after a blank value that the form always sends
      */
     public record TokenForm(
-            @Nullable String name, @Nullable String scope, @Nullable String expiresAt, @Nullable String topics, @Nullable List<String> areas) {
+            @Nullable String name,
+            @Nullable String scope,
+            @Nullable String expiresAt,
+            @Nullable String topics,
+            @Nullable List<String> areas) {
 
         public boolean has(String area) {
             return areas != null && areas.contains(area);
@@ -63,8 +67,11 @@ class TokenPages {
                     scope,
                     expiresAt,
                     topics == null || topics.isBlank() ? null : List.of(topics.split(",", -1)),
-                    areas == null || has(ALL_AREAS) || TokenScope.WORKER.name().equals(scope) ? null : areas.stream().filter(it -> !it.isEmpty()).toList(),
-                    serviceAccount, null);
+                    areas == null || has(ALL_AREAS) || TokenScope.WORKER.name().equals(scope)
+                            ? null
+                            : areas.stream().filter(it -> !it.isEmpty()).toList(),
+                    serviceAccount,
+                    null);
         }
     }
 
@@ -127,7 +134,11 @@ class TokenPages {
                 .putIfAbsent(
                         "entered",
                         new TokenForm(
-                                "", TokenScope.READ.name(), options.usualDay().toString(), "", List.of(TokenArea.TABLES.name())));
+                                "",
+                                TokenScope.READ.name(),
+                                options.usualDay().toString(),
+                                "",
+                                List.of(TokenArea.TABLES.name())));
         return page.addObject("owner", owner).addObject("options", options).addObject("tokens", tokens.of(owner.id()));
     }
 }

@@ -2,7 +2,6 @@ package org.hito.integration.webhook;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.net.URI;
-import java.net.URL;
 import java.time.Clock;
 import java.util.List;
 import java.util.UUID;
@@ -58,7 +57,16 @@ public class CreateWebhook implements InputCommand<None, CreateWebhook.WebhookRe
     private final TransactionTemplate transaction;
     private final Clock clock;
 
-    CreateWebhook(Webhooks webhooks, WebhookTable table, WebhookInput fields, WebhookCipher cipher, WebhookDispatcher dispatcher, EventFeed feed, Trail trail, TransactionTemplate transaction, Clock clock) {
+    CreateWebhook(
+            Webhooks webhooks,
+            WebhookTable table,
+            WebhookInput fields,
+            WebhookCipher cipher,
+            WebhookDispatcher dispatcher,
+            EventFeed feed,
+            Trail trail,
+            TransactionTemplate transaction,
+            Clock clock) {
         this.webhooks = webhooks;
         this.table = table;
         this.fields = fields;

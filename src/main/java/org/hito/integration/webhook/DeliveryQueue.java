@@ -36,7 +36,8 @@ class DeliveryQueue {
             WebhookTable webhooks,
             WebhookDeliveryTable deliveries,
             TransactionTemplate transaction,
-            Clock clock, Trail trail) {
+            Clock clock,
+            Trail trail) {
         this.feed = feed;
         this.messages = messages;
         this.webhooks = webhooks;

@@ -51,7 +51,13 @@ public class EditWebhook implements InputCommand<Webhook, EditWebhook.WebhookCha
     private final WebhookCipher cipher;
     private final Trail trail;
 
-    EditWebhook(Webhooks webhooks, WebhookTable table, WebhookDeliveryTable deliveries, WebhookInput fields, WebhookCipher cipher, Trail trail) {
+    EditWebhook(
+            Webhooks webhooks,
+            WebhookTable table,
+            WebhookDeliveryTable deliveries,
+            WebhookInput fields,
+            WebhookCipher cipher,
+            Trail trail) {
         this.webhooks = webhooks;
         this.table = table;
         this.deliveries = deliveries;

@@ -35,7 +35,9 @@ public class SendTestEvent implements ButtonCommand<Webhook, WebhookDelivery> {
             WebhookClient client,
             DeliveryQueue queue,
             Trail trail,
-            TransactionTemplate transaction, MessageHold hold, WebhookCipher cipher) {
+            TransactionTemplate transaction,
+            MessageHold hold,
+            WebhookCipher cipher) {
         this.webhooks = webhooks;
         this.messages = messages;
         this.client = client;

@@ -55,7 +55,8 @@ public class WebhookAlerts implements AwaitedActs, MeterBinder {
         Gauge.builder(
                         "hito.webhooks.failing",
                         () -> all.stream().filter(this::isFailing).count())
-                .description("Webhooks with a delivery that has been failing for a minute or more, or that Hito has paused.")
+                .description(
+                        "Webhooks with a delivery that has been failing for a minute or more, or that Hito has paused.")
                 .register(registry);
         Gauge.builder("hito.webhooks.undelivered", () -> all.stream()
                         .mapToInt(it -> it.pending() + it.failed())

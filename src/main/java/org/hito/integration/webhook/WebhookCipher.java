@@ -52,7 +52,9 @@ class WebhookCipher {
             byte[] encrypted = cipher(Cipher.ENCRYPT_MODE, settings.encryptionKey(), webhook, nonce)
                     .doFinal(plain.getBytes(StandardCharsets.UTF_8));
             ByteBuffer both = ByteBuffer.allocate(NONCE_BYTES + encrypted.length);
-            return PREFIX + Base64.getEncoder().encodeToString(both.put(nonce).put(encrypted).array());
+            return PREFIX
+                    + Base64.getEncoder()
+                            .encodeToString(both.put(nonce).put(encrypted).array());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("AES-GCM is not available", e);
         }
@@ -100,7 +102,8 @@ class WebhookCipher {
     }
 
     private static Cipher cipher(int mode, String key, UUID webhook, byte[] nonce) throws GeneralSecurityException {
-        byte[] keyBytes = MessageDigest.getInstance("SHA-256").digest(key.strip().getBytes(StandardCharsets.UTF_8));
+        byte[] keyBytes =
+                MessageDigest.getInstance("SHA-256").digest(key.strip().getBytes(StandardCharsets.UTF_8));
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, new SecretKeySpec(keyBytes, "AES"), new GCMParameterSpec(TAG_BITS, nonce));
         cipher.updateAAD(webhook.toString().getBytes(StandardCharsets.UTF_8));

@@ -75,7 +75,8 @@ class WebhookClient {
 
     private String sign(Webhook webhook, String messageId, long timestamp, String body) {
         try {
-            return new com.standardwebhooks.Webhook(decrypt(webhook, webhook.secret())).sign(messageId, timestamp, body);
+            return new com.standardwebhooks.Webhook(decrypt(webhook, webhook.secret()))
+                    .sign(messageId, timestamp, body);
         } catch (EmptyWebhookSecretException | WebhookSigningException e) {
             throw new IllegalStateException(webhook + " has no usable secret", e);
         }

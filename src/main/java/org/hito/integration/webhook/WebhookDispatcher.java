@@ -50,7 +50,9 @@ class WebhookDispatcher {
             DeliveryQueue queue,
             WebhookClient client,
             WebhookSettings settings,
-            Clock clock, WebhookCipher cipher, MessageHold hold) {
+            Clock clock,
+            WebhookCipher cipher,
+            MessageHold hold) {
         this.webhooks = webhooks;
         this.deliveries = deliveries;
         this.queue = queue;
@@ -101,7 +103,8 @@ class WebhookDispatcher {
         List<Webhook> all = webhooks.all();
         roundsToSkip = all.isEmpty() ? IDLE_ROUNDS : 0;
         queue.fill(all);
-        List<UUID> readable = all.stream().filter(cipher::canRead).map(Webhook::id).toList();
+        List<UUID> readable =
+                all.stream().filter(cipher::canRead).map(Webhook::id).toList();
         if (readable.isEmpty() || hold.isActive()) {
             return List.of();
         }

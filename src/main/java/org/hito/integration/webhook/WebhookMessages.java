@@ -35,7 +35,13 @@ class WebhookMessages {
     private final Initiatives initiatives;
 
     WebhookMessages(
-            CloudEvents cloudEvents, EventTypes types, PublicUrl url, Phrases phrases, JsonMapper json, Clock clock, Initiatives initiatives) {
+            CloudEvents cloudEvents,
+            EventTypes types,
+            PublicUrl url,
+            Phrases phrases,
+            JsonMapper json,
+            Clock clock,
+            Initiatives initiatives) {
         this.cloudEvents = cloudEvents;
         this.types = types;
         this.url = url;

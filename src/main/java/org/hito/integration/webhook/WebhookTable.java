@@ -107,7 +107,8 @@ class WebhookTable {
     }
 
     void markRecovered(UUID id) {
-        jdbc.sql("UPDATE integration_webhook SET failing_since = NULL, next_probe_at = NULL, retry_after = NULL WHERE id = ?")
+        jdbc.sql(
+                        "UPDATE integration_webhook SET failing_since = NULL, next_probe_at = NULL, retry_after = NULL WHERE id = ?")
                 .param(id)
                 .update();
     }

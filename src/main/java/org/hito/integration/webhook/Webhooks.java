@@ -34,7 +34,13 @@ public class Webhooks implements SubjectLoader<Webhook>, ApiView<Webhook, Webhoo
     private final WebhookCipher cipher;
     private final Clock clock;
 
-    Webhooks(WebhookTable table, WebhookDeliveryTable deliveries, People people, Commands commands, WebhookCipher cipher, Clock clock) {
+    Webhooks(
+            WebhookTable table,
+            WebhookDeliveryTable deliveries,
+            People people,
+            Commands commands,
+            WebhookCipher cipher,
+            Clock clock) {
         this.table = table;
         this.deliveries = deliveries;
         this.people = people;

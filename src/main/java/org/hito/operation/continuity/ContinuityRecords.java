@@ -16,8 +16,7 @@ class ContinuityRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("backing", "operation_backing")
                 .notCompared(
-                        "policies and programmes that back an initiative",
-                        "Their entries do not identify the row.")
+                        "policies and programmes that back an initiative", "Their entries do not identify the row.")
                 .readableBy(READERS)
                 .searchable(Searchable.of(
                                 "backing", "operation_backing it", "it.name", "/initiatives/{it.initiative}/continuity")

@@ -106,7 +106,9 @@ class ActionLog {
     }
 
     static TrailEntry about(Year year, String event, YearAction action) {
-        return YearTrail.of(year, event).with("action", action.name()).with(ID, action.id().toString());
+        return YearTrail.of(year, event)
+                .with("action", action.name())
+                .with(ID, action.id().toString());
     }
 
     /** Earlier releases logged neither the id of an action nor all changes of its progress. */

@@ -36,7 +36,8 @@ public class ReadYear {
             CompareFirms compare,
             ComparisonWords words,
             CommunityCalendar calendar,
-            Clock clock, TeamAccess team) {
+            Clock clock,
+            TeamAccess team) {
         this.actions = actions;
         this.entries = entries;
         this.designs = designs;

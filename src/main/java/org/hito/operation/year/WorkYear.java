@@ -97,7 +97,8 @@ public class WorkYear {
             Progress now = told.get(i);
             if (now.percent() != action.progress() || now.note() != null) {
                 start.told(year, action, now.percent());
-                YearAction reported = action.progressed(now.percent(), now.note()).begunBy(calendar.today());
+                YearAction reported =
+                        action.progressed(now.percent(), now.note()).begunBy(calendar.today());
                 actions.change(reported);
                 trail.record(ActionLog.changed(year, ActionLog.REPORTED, action, reported)
                         .with("progress", String.valueOf(now.percent())));

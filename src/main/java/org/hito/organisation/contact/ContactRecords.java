@@ -13,9 +13,7 @@ class ContactRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("contact", "actor_contact")
-                .notCompared(
-                        "contacts",
-                        "Personal data must be erasable, so the log holds only a hash.")
+                .notCompared("contacts", "Personal data must be erasable, so the log holds only a hash.")
                 .events(
                         "actor.consent-taken-back",
                         "actor.consent-withdrawn",

@@ -64,11 +64,7 @@ public class ContributionList implements SubjectLoader<Contribution> {
         Cursor cursor = Cursor.parse(after, 2);
         List<Contribution> rows = table.page(
                 new ContributionTable.Filter(
-                        filter.initiative(),
-                        filter.project(),
-                        filter.organisation(),
-                        filter.source(),
-                        filter.status()),
+                        filter.initiative(), filter.project(), filter.organisation(), filter.source(), filter.status()),
                 cursor == null ? null : cursor.instant(0),
                 cursor == null ? null : cursor.id(1),
                 limit + 1);

@@ -36,7 +36,11 @@ public record Funding(
                 plan,
                 plan == null ? null : Coverage.of(plan, contributions),
                 bySource(contributions, ended),
-                bySource(contributions.stream().filter(it -> it.project() == null).toList(), Set.of()),
+                bySource(
+                        contributions.stream()
+                                .filter(it -> it.project() == null)
+                                .toList(),
+                        Set.of()),
                 contributions,
                 summary.overdue(),
                 summary.totals());

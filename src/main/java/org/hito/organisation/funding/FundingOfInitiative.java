@@ -19,7 +19,12 @@ public class FundingOfInitiative {
     private final Initiatives initiatives;
 
     FundingOfInitiative(
-            Contributions contributions, ResourcePlans plans, ProjectsFunded projects, CommunityCalendar calendar, TeamAccess team, Initiatives initiatives) {
+            Contributions contributions,
+            ResourcePlans plans,
+            ProjectsFunded projects,
+            CommunityCalendar calendar,
+            TeamAccess team,
+            Initiatives initiatives) {
         this.contributions = contributions;
         this.plans = plans;
         this.projects = projects;

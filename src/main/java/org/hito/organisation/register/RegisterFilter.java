@@ -16,7 +16,8 @@ public record RegisterFilter(
         @Nullable ActorKind kind,
         @Nullable FirmSize size,
         String municipality,
-        @Nullable UUID initiative, @Nullable String taxId) {
+        @Nullable UUID initiative,
+        @Nullable String taxId) {
 
     /** For a search by words within one kind, or within all. */
     public RegisterFilter(String text, @Nullable ActorKind kind) {

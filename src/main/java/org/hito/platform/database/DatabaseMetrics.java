@@ -52,7 +52,9 @@ class DatabaseMetrics implements MeterBinder {
                     .register(registry);
         }
         if (up) {
-            long size = jdbc.sql("SELECT pg_database_size(current_database())").query(Long.class).single();
+            long size = jdbc.sql("SELECT pg_database_size(current_database())")
+                    .query(Long.class)
+                    .single();
             Gauge.builder("hito.database.size.bytes", () -> size)
                     .description("Size of the database on its disk, including evidence files.")
                     .register(registry);

@@ -71,7 +71,9 @@ public class DatabaseMonitor {
             while (!closed) {
                 LockSupport.parkNanos(RETRY.toNanos());
                 if (retry.failure().isEmpty()) {
-                    LOG.info("The database is back after {} s", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
+                    LOG.info(
+                            "The database is back after {} s",
+                            TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start));
                     source.markUp();
                     return;
                 }

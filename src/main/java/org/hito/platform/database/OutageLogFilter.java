@@ -36,7 +36,8 @@ class OutageLogFilter implements SmartLifecycle {
             return level.isGreaterOrEqual(Level.WARN)
                             && level.isGreaterOrEqual(logger.getEffectiveLevel())
                             && (isFromOutage(failure)
-                                    || (arguments != null && Arrays.stream(arguments).anyMatch(it -> isFromOutage(it))))
+                                    || (arguments != null
+                                            && Arrays.stream(arguments).anyMatch(it -> isFromOutage(it))))
                     ? FilterReply.DENY
                     : FilterReply.NEUTRAL;
         }

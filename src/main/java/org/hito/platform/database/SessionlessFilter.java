@@ -61,7 +61,9 @@ class SessionlessFilter extends OncePerRequestFilter {
             Cookie[] cookies = super.getCookies();
             return cookies == null
                     ? null
-                    : Arrays.stream(cookies).filter(it -> !it.getName().equals(SESSION_COOKIE)).toArray(Cookie[]::new);
+                    : Arrays.stream(cookies)
+                            .filter(it -> !it.getName().equals(SESSION_COOKIE))
+                            .toArray(Cookie[]::new);
         }
     }
 }

@@ -50,7 +50,8 @@ class IgnoredParameterDescription implements GlobalOpenApiCustomizer {
 
     private static void describe(ApiResponse response, Components components) {
         response.addHeaderObject(LenientRoutes.HEADER, new Header().$ref(LenientRoutes.HEADER));
-        MediaType json = response.getContent() == null ? null : response.getContent().get("application/json");
+        MediaType json =
+                response.getContent() == null ? null : response.getContent().get("application/json");
         if (json == null || json.getSchema() == null || json.getSchema().get$ref() == null) {
             return;
         }

@@ -49,7 +49,9 @@ class IgnoredParameterWarnings implements ResponseBodyAdvice<Object> {
             ServerHttpRequest request,
             ServerHttpResponse response) {
         List<?> ignored = UnknownParameters.ignored(request);
-        if (ignored.isEmpty() || !(body instanceof Record) || body.getClass().isAnnotationPresent(WithoutWarnings.class)) {
+        if (ignored.isEmpty()
+                || !(body instanceof Record)
+                || body.getClass().isAnnotationPresent(WithoutWarnings.class)) {
             return body;
         }
         Class<?> warningType = warningType(body.getClass());

@@ -37,7 +37,8 @@ class UnknownWords implements ResponseBodyAdvice<Object> {
             Class<? extends HttpMessageConverter<?>> converter,
             ServerHttpRequest request,
             ServerHttpResponse response) {
-        if (!(body instanceof Record || body instanceof ObjectNode) || StoredWord.unknown().isEmpty()) {
+        if (!(body instanceof Record || body instanceof ObjectNode)
+                || StoredWord.unknown().isEmpty()) {
             return body;
         }
         ObjectNode told = json.valueToTree(body);

@@ -74,7 +74,9 @@ final class CouncilView {
     /** The reasons stay if they are on a sheet, or if the reader's council gave them. */
     private static ProjectView.Decision decision(ProjectView.Decision it, List<ProjectSheet> sheets) {
         boolean known = sheets.stream()
-                .anyMatch(sheet -> it.item() == null ? !it.at().isAfter(sheet.at()) : it.item().equals(sheet.item()));
+                .anyMatch(sheet -> it.item() == null
+                        ? !it.at().isAfter(sheet.at())
+                        : it.item().equals(sheet.item()));
         return known
                 ? it
                 : new ProjectView.Decision(

@@ -72,9 +72,8 @@ class ProjectFiles {
     private Map<String, String> ofFormsAndPledges(Project project) {
         Map<String, String> uses = new LinkedHashMap<>();
         entries.about(project.id().toString()).forEach(it -> submitted(it, uses));
-        contributions
-                .ofProject(project.id())
-                .forEach(given -> given.evidence().forEach(file -> uses.putIfAbsent(file, use(given))));
+        contributions.ofProject(project.id()).forEach(given -> given.evidence()
+                .forEach(file -> uses.putIfAbsent(file, use(given))));
         return uses;
     }
 

@@ -20,7 +20,6 @@ import org.hito.project.assessment.GateDecision;
 import org.hito.project.assessment.GateDecisions;
 import org.hito.project.assessment.ScopeFlags;
 import org.hito.project.money.FundsFrozen;
-import org.hito.project.register.GateDeciders.Decider;
 import org.hito.project.register.MakersOfProject;
 import org.hito.project.register.Making;
 import org.hito.project.register.Project;
@@ -69,7 +68,8 @@ public class ReadProject {
             People people,
             MakersOfProject makers,
             WhoDecides whoDecides,
-            ProjectWords words, JsonMapper json) {
+            ProjectWords words,
+            JsonMapper json) {
         this.access = access;
         this.list = list;
         this.groups = groups;
@@ -109,7 +109,8 @@ public class ReadProject {
         return view(project, null, null, true);
     }
 
-    private ProjectView view(Project project, ProjectView.@Nullable Decider decider, @Nullable List<String> may, boolean contributors) {
+    private ProjectView view(
+            Project project, ProjectView.@Nullable Decider decider, @Nullable List<String> may, boolean contributors) {
         ProjectSummary line = list.of(project.id());
         Optional<Assessment> found = assessments.last(project.id());
         UUID director = initiatives.get(project.initiative()).director();

@@ -207,7 +207,8 @@ public class ProjectAccess {
 
     private boolean inGroup(Project project) {
         UUID group = project.workingGroup();
-        return group != null && past.now(() -> groups.groupsOf(currentActor.person())).contains(group);
+        return group != null
+                && past.now(() -> groups.groupsOf(currentActor.person())).contains(group);
     }
 
     /** The director and the professional form working groups, while the initiative is at work. */

@@ -60,9 +60,11 @@ class FormBodyDescriptions implements GlobalOpenApiCustomizer {
             if (form == null) {
                 continue;
             }
-            RequestBody body = Objects.requireNonNull(document.getPaths().get(command.api().path()))
+            RequestBody body = Objects.requireNonNull(
+                            document.getPaths().get(command.api().path()))
                     .readOperationsMap()
-                    .getOrDefault(PathItem.HttpMethod.valueOf(command.api().method().name()), new Operation())
+                    .getOrDefault(
+                            PathItem.HttpMethod.valueOf(command.api().method().name()), new Operation())
                     .getRequestBody();
             if (body != null) {
                 body.getContent().values().stream()
@@ -129,7 +131,8 @@ class FormBodyDescriptions implements GlobalOpenApiCustomizer {
         if (field.required()) {
             sentences.add("Required");
         }
-        field.hide().ifPresent(it -> sentences.add("Leave it out if `" + it.text().replaceFirst("^=\\s*", "") + "`"));
+        field.hide()
+                .ifPresent(it -> sentences.add("Leave it out if `" + it.text().replaceFirst("^=\\s*", "") + "`"));
         if (field.type() == FieldType.FILES) {
             sentences.add("Ids from `POST /api/documents`");
         } else if (!field.options().isEmpty()) {

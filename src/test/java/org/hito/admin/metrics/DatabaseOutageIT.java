@@ -117,7 +117,8 @@ class DatabaseOutageIT {
         Matcher style = Pattern.compile("/assets/app[^\"]*\\.css").matcher(page.body());
         assertThat(style.find()).as(page.body()).isTrue();
         assertThat(get(port, style.group(), session).statusCode()).isEqualTo(200);
-        RuntimeException failure = catchRuntimeException(() -> jdbc.sql("SELECT 1").query().singleValue());
+        RuntimeException failure =
+                catchRuntimeException(() -> jdbc.sql("SELECT 1").query().singleValue());
         Logger job = LoggerFactory.getLogger(getClass());
         job.error("Job {} failed", "one", failure);
         job.error("A round of mail failed: {}", Masked.cause(failure));
@@ -129,7 +130,8 @@ class DatabaseOutageIT {
         assertThat(metric("hito_heap_used_bytes")).isBetween(1.0, metric("hito_heap_max_bytes"));
 
         allowConnections(true);
-        await().atMost(TIMEOUT).until(() -> get(port, "/actuator/health", session).statusCode() == 200);
+        await().atMost(TIMEOUT)
+                .until(() -> get(port, "/actuator/health", session).statusCode() == 200);
         assertThat(get(port, "/", session).statusCode()).isEqualTo(200);
         assertThat(output.getAll().substring(logged).lines())
                 .satisfiesExactly(
@@ -156,15 +158,15 @@ class DatabaseOutageIT {
         engine.start();
         try {
             var acquisition = (SequentialJobAcquisitionRunnable) engine.getAcquireJobsRunnable();
-            await().atMost(TIMEOUT).until(() -> acquisition.getAcquisitionContext().getAcquisitionException() != null);
+            await().atMost(TIMEOUT)
+                    .until(() -> acquisition.getAcquisitionContext().getAcquisitionException() != null);
         } finally {
             cleanUp.cancel(false);
             engine.shutdown();
         }
 
-        assertThat(output.getAll().substring(logged).lines())
-                .singleElement()
-                .satisfies(line -> assertThat(line).contains("The database is unreachable"));
+        assertThat(output.getAll().substring(logged).lines()).singleElement().satisfies(line -> assertThat(line)
+                .contains("The database is unreachable"));
     }
 
     @Test
@@ -182,7 +184,9 @@ class DatabaseOutageIT {
 
         assertThat(monitor.check()).isTrue();
         assertThat(output).contains("A query failed").doesNotContain("unreachable");
-        await().atMost(TIMEOUT).ignoreExceptions().until(() -> jdbc.sql("SELECT true").query(Boolean.class).single());
+        await().atMost(TIMEOUT)
+                .ignoreExceptions()
+                .until(() -> jdbc.sql("SELECT true").query(Boolean.class).single());
     }
 
     private void allowConnections(boolean allow) throws SQLException {

@@ -66,8 +66,8 @@ class AccessLogTest {
 
     @Test
     void aFragmentThatIsPolledIsLoggedOnceInTenMinutes() {
-        Runnable poll = () -> Answer.of(
-                mvc, 200, get("/actors").header("HX-Request", "true").with(as.visitor(auditor)));
+        Runnable poll = () ->
+                Answer.of(mvc, 200, get("/actors").header("HX-Request", "true").with(as.visitor(auditor)));
         poll.run();
         poll.run();
         assertThat(logged("audit.read", auditor, "path")).containsExactly("/actors");
@@ -97,7 +97,10 @@ class AccessLogTest {
         assertThat(logged("audit.exported", stage.director(), "format")).containsExactly("pdf", "xlsx", "csv", "csv");
         assertThat(logged("audit.exported", stage.director(), "fileName")).contains("decisions.csv");
         for (String words : List.of("exportó", "decisions.csv")) {
-            assertThat(Answer.of(mvc, 200, get("/api/audit/search").param("words", words).with(as.person(auditor))))
+            assertThat(Answer.of(
+                            mvc,
+                            200,
+                            get("/api/audit/search").param("words", words).with(as.person(auditor))))
                     .contains("audit.exported", "/api/decisions/export");
         }
     }

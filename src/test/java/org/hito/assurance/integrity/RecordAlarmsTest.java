@@ -105,10 +105,12 @@ class RecordAlarmsTest {
         assertThat(forgedSettings()).isEmpty();
         assertThat(alarms.all()).anyMatch(it -> it.kind().equals(SETTING) && !it.isOpen());
 
-        scene.as(admin, () -> scene.inTransaction(() -> {
-            settings.pin(name);
-            return name;
-        }));
+        scene.as(
+                admin,
+                () -> scene.inTransaction(() -> {
+                    settings.pin(name);
+                    return name;
+                }));
         assertThat(forgedSettings()).isEmpty();
         String value = jdbc.queryForObject("SELECT value FROM community_setting WHERE name = ?", String.class, name);
         jdbc.update("UPDATE community_setting SET value = 'true' || value WHERE name = ?", name);

@@ -172,7 +172,8 @@ class MinutesOfSessionTest {
                 .contains("Devuelto para ajustes con cuatro votos por la devolución.")
                 .contains(
                         "member2 (Entidad 3) declaró un impedimento y no participó en la decisión. Razones: «Somos proveedores».")
-                .contains("A favor 1 A favor con condiciones 3 Por devolver 0 En contra 0 Abstención 0 Sin emitir 1 Ausente 1")
+                .contains(
+                        "A favor 1 A favor con condiciones 3 Por devolver 0 En contra 0 Abstención 0 Sin emitir 1 Ausente 1")
                 .contains("Entidad 4 Suplente Gómez (suplente de member3) A favor con condiciones")
                 .contains("Entidad 3 member2 Con impedimento, no vota")
                 .contains("De seis miembros habilitados, cinco estaban presentes y cuatro votaron.")

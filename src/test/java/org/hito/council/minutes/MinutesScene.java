@@ -212,7 +212,11 @@ public class MinutesScene {
                 attendance,
                 agenda,
                 List.of(new SessionRemark(
-                        council.members.get(1), BEGIN.plus(Duration.ofMinutes(50)), "Pido que conste mi apoyo.", null, null)),
+                        council.members.get(1),
+                        BEGIN.plus(Duration.ofMinutes(50)),
+                        "Pido que conste mi apoyo.",
+                        null,
+                        null)),
                 0);
         records.put(session);
         return session;

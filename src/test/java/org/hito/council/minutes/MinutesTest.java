@@ -108,7 +108,7 @@ class MinutesTest {
                         "En contra 0",
                         "Abstención 0",
                         "Sin emitir 0",
- "Ausente 2");
+                        "Ausente 2");
         assertThat(part(minutes, "Resultados posibles después de cada paso")
                         .table()
                         .rows())

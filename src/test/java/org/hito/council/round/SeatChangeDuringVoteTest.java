@@ -123,8 +123,10 @@ class SeatChangeDuringVoteTest {
         client.ok(
                 council.members().get(1),
                 post(round + "/recusals"),
-                "{\"seat\":\"%s\",\"grounds\":\"Es proveedor\"}".formatted(council.seats().get(2)));
-        String ruling = round + "/recusals/" + scene.last(council).roll().get(2).claims().get(0).id() + "/ruling";
+                "{\"seat\":\"%s\",\"grounds\":\"Es proveedor\"}"
+                        .formatted(council.seats().get(2)));
+        String ruling = round + "/recusals/"
+                + scene.last(council).roll().get(2).claims().get(0).id() + "/ruling";
         String upheld = "{\"ruling\":\"UPHELD\",\"grounds\":\"Lo es\"}";
 
         client.refused(403, council.chair(), post(ruling), upheld);

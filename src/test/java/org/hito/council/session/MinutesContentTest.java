@@ -268,7 +268,9 @@ class MinutesContentTest extends SessionFixture {
         UUID other = scene.strategic(council, "Sede de la feria");
         session = client.convened(secretary, council.body());
         start("IN_PERSON");
-        int closed = JsonPath.<List<String>>read(text(session), "$.agenda[*].item").indexOf(council.item().toString()) + 1;
+        int closed = JsonPath.<List<String>>read(text(session), "$.agenda[*].item")
+                        .indexOf(council.item().toString())
+                + 1;
         send(200, secretary, session + "/items/" + (3 - closed) + "/open", "{}");
         approve(other, "Razón abierta", member(0), member(1), member(2), member(3), substitute);
         send(200, secretary, session + "/items/" + closed + "/open", "{}");
@@ -286,7 +288,8 @@ class MinutesContentTest extends SessionFixture {
                         client.text(member(3), get(minutes)),
                         page(member(3), minutes),
                         Paper.text(file(member(3), minutes + "/annex.pdf"))))
-                .allSatisfy(it -> assertThat(it).contains("abierta", "Esta copia omite").doesNotContain("reservada"));
+                .allSatisfy(it ->
+                        assertThat(it).contains("abierta", "Esta copia omite").doesNotContain("reservada"));
         assertThat(client.text(member(3), get(minutes))).contains("Hubo debate.");
         assertThat(Paper.text(file(member(1), minutes + "/annex.pdf"))).contains("reservada");
         List<UUID> round = List.of(scene.last(other).id());
@@ -348,7 +351,10 @@ class MinutesContentTest extends SessionFixture {
 
     @Test
     void members_are_notified_of_a_new_rule() {
-        client.ok(council.admin(), put("/api/bodies/" + council.body() + "/settings"), json.writeValueAsString(CouncilRule.SIMPLE));
+        client.ok(
+                council.admin(),
+                put("/api/bodies/" + council.body() + "/settings"),
+                json.writeValueAsString(CouncilRule.SIMPLE));
 
         assertThat(List.of(member(0), member(2)))
                 .allSatisfy(it -> assertThat(page(it, "/inbox")).contains("cambió la regla de votación"));
@@ -363,7 +369,11 @@ class MinutesContentTest extends SessionFixture {
         assertThat(client.text(council.director(), get("/api/conditions")))
                 .contains("Firmar el convenio")
                 .doesNotContain("Nuevo nombre");
-        assertThat(send(201, member(0), "/api/minutes/votes/" + scene.last(council).id(), "{}"))
+        assertThat(send(
+                        201,
+                        member(0),
+                        "/api/minutes/votes/" + scene.last(council).id(),
+                        "{}"))
                 .doesNotContain("Nuevo nombre");
     }
 

@@ -129,7 +129,11 @@ abstract class SessionFixture {
         jdbc.sql("UPDATE person SET password_hash = ? WHERE id = ?")
                 .params(new BCryptPasswordEncoder(4).encode(PASSWORD), person)
                 .update();
-        return send(status, person, minutes + "/signatures", "{'password':'" + PASSWORD + "','statement':" + statement + "}");
+        return send(
+                status,
+                person,
+                minutes + "/signatures",
+                "{'password':'" + PASSWORD + "','statement':" + statement + "}");
     }
 
     void changeAccount(UUID person, String change) {

@@ -151,7 +151,12 @@ class SessionRollTest extends SessionFixture {
         scene.vote(council, 0, Vote.APPROVE);
         UUID successor = replace(0);
         attend(secretary, "0", "1", "2", "3", "4");
-        send(200, member(1), round + "/recusals", "{'seat':'%s','grounds':'Es proveedor'}".formatted(council.seats().get(2)));
+        send(
+                200,
+                member(1),
+                round + "/recusals",
+                "{'seat':'%s','grounds':'Es proveedor'}"
+                        .formatted(council.seats().get(2)));
         UUID claim = scene.last(council).roll().get(2).claims().get(0).id();
 
         send(200, successor, round + "/recusals/" + claim + "/ruling", "{'ruling':'UPHELD','grounds':'Lo es'}");

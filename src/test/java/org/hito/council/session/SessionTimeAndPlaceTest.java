@@ -138,7 +138,8 @@ class SessionTimeAndPlaceTest extends SessionFixture {
         List<String> tasks = JsonPath.read(
                 client.text(secretary, get("/api/tasks")), "$.items[?(@.definition == 'record-attendance')].id");
 
-        assertThat(JsonPath.<List<String>>read(client.text(secretary, get("/api/tasks/" + tasks.get(0) + "/form")), "$.data.seats[*].mode"))
+        assertThat(JsonPath.<List<String>>read(
+                        client.text(secretary, get("/api/tasks/" + tasks.get(0) + "/form")), "$.data.seats[*].mode"))
                 .containsOnly("ABSENT");
         assertThat(page(secretary, session))
                 .containsOnlyOnce("value=\"ABSENT\" selected")
@@ -146,7 +147,12 @@ class SessionTimeAndPlaceTest extends SessionFixture {
 
         String path = session.replace("/api", "");
         var visitor = as.visitor(secretary);
-        Answer.of(mvc, 302, post(path + "/attendance").with(visitor).param("seat-" + council.seats().get(0), ""));
+        Answer.of(
+                mvc,
+                302,
+                post(path + "/attendance")
+                        .with(visitor)
+                        .param("seat-" + council.seats().get(0), ""));
         assertThat(Answer.of(mvc, 200, get(path).with(visitor))).contains("Elija la asistencia de cada miembro");
         assertThat(read("$.status")).isEqualTo("CONVENED");
     }
@@ -158,8 +164,16 @@ class SessionTimeAndPlaceTest extends SessionFixture {
         send(200, secretary, session + "/move", "{'mode':'REMOTE'}");
         assertThat(read("$.mode")).isEqualTo("REMOTE");
         clock.moveTo(planned);
-        send(200, secretary, session + "/attendance", client.attendance(5, "0", "1", "2").replace("IN_PERSON", "REMOTE"));
-        send(200, secretary, session + "/attendance", client.attendance(5, "0", "1").replace("IN_PERSON", "REMOTE"));
+        send(
+                200,
+                secretary,
+                session + "/attendance",
+                client.attendance(5, "0", "1", "2").replace("IN_PERSON", "REMOTE"));
+        send(
+                200,
+                secretary,
+                session + "/attendance",
+                client.attendance(5, "0", "1").replace("IN_PERSON", "REMOTE"));
 
         assertThat(client.text(secretary, get(close(secretary))))
                 .contains("(reunión virtual)", "El quórum faltó", "verificó la identidad")

@@ -147,7 +147,8 @@ class FirmNetworksTest {
         send(200, stage, post(path + "/events"), happened("PURCHASE", "2026-04-01", "\"amount\":8400000", one, two));
         send(200, stage, post(path + "/leave"), member(two, "2026-05-01"));
 
-        List<String> missed = transaction.execute(status -> Forgeries.missed(
+        List<String> missed = transaction.execute(
+                status -> Forgeries.missed(
                         records,
                         jdbc,
                         "network",

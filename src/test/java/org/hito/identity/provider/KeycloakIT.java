@@ -241,8 +241,13 @@ class KeycloakIT {
     }
 
     private String checkAddress() throws Exception {
-        var request = HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/sign-in/with/keycloak?fresh=true"));
-        return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.discarding()).headers().firstValue("Location").orElseThrow();
+        var request =
+                HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/sign-in/with/keycloak?fresh=true"));
+        return HttpClient.newHttpClient()
+                .send(request.build(), HttpResponse.BodyHandlers.discarding())
+                .headers()
+                .firstValue("Location")
+                .orElseThrow();
     }
 
     @Test

@@ -191,10 +191,17 @@ class TokensTest {
 
     @Test
     void aTableTokenIsRejectedOnEveryOtherRoute() throws Exception {
-        String token = field(create("{'areas':['TABLES']}").andExpect(jsonPath("$.areas[0]").value("TABLES")), "token");
+        String token = field(
+                create("{'areas':['TABLES']}").andExpect(jsonPath("$.areas[0]").value("TABLES")), "token");
 
         mvc.perform(get("/api/tables").with(withToken(token))).andExpect(status().isOk());
-        assertThat(reachedBy(token)).containsExactlyInAnyOrder("GET /api/me", "GET /api/tables", "GET /api/tables/{name}.csv", "GET /api/tables/{name}.json", "GET /api/tables/{name}.xlsx");
+        assertThat(reachedBy(token))
+                .containsExactlyInAnyOrder(
+                        "GET /api/me",
+                        "GET /api/tables",
+                        "GET /api/tables/{name}.csv",
+                        "GET /api/tables/{name}.json",
+                        "GET /api/tables/{name}.xlsx");
     }
 
     @Test
@@ -202,7 +209,12 @@ class TokensTest {
         String token = field(create("{'areas':['FINANCE']}"), "token");
 
         assertThat(reachedBy(token))
-                .contains("POST /api/contributions", "POST /api/projects/{id}/spendings", "GET /api/actors", "GET /api/actors/{id}/statement.pdf", "GET /api/actors/{id}/statement/proof.zip")
+                .contains(
+                        "POST /api/contributions",
+                        "POST /api/projects/{id}/spendings",
+                        "GET /api/actors",
+                        "GET /api/actors/{id}/statement.pdf",
+                        "GET /api/actors/{id}/statement/proof.zip")
                 .filteredOn(it -> !it.startsWith("GET"))
                 .isNotEmpty()
                 .allMatch(it -> it.matches("POST /api/(contributions.*|charges.*|documents|.*/(spendings|expenses))"));
@@ -215,7 +227,11 @@ class TokensTest {
         String areas = Stream.of(TokenArea.values()).map(it -> "'" + it + "'").collect(Collectors.joining(","));
 
         assertThat(reachedBy(field(create("{'areas':[" + areas + "]}"), "token")))
-                .contains("PUT /api/actors/{id}", "POST /api/indicators/{id}/measurements", "GET /api/events", "POST /api/webhooks")
+                .contains(
+                        "PUT /api/actors/{id}",
+                        "POST /api/indicators/{id}/measurements",
+                        "GET /api/events",
+                        "POST /api/webhooks")
                 .noneMatch(it -> it.matches(".*(merge|eras|takeout|backup|people|audit|tokens).*"));
     }
 
@@ -223,11 +239,15 @@ class TokensTest {
     void thePageOffersTheNarrowestTokenAndNeverReadsNoAreaAsAll() throws Exception {
         RequestPostProcessor visitor = as.visitor(owner.id());
 
-        assertThat(mvc.perform(get("/me/tokens").with(visitor)).andReturn().getResponse().getContentAsString())
+        assertThat(mvc.perform(get("/me/tokens").with(visitor))
+                        .andReturn()
+                        .getResponse()
+                        .getContentAsString())
                 .contains("value=\"TABLES\" checked")
                 .doesNotContain("value=\"ALL\" checked");
         mvc.perform(post("/me/tokens").param("areas", "").with(visitor)).andExpect(status().is(422));
-        mvc.perform(post("/me/tokens").param("areas", "", "TABLES").with(visitor)).andExpect(status().isOk());
+        mvc.perform(post("/me/tokens").param("areas", "", "TABLES").with(visitor))
+                .andExpect(status().isOk());
 
         assertThat(tokens.of(owner.id())).singleElement().returns(List.of(TokenArea.TABLES), Tokens.Listed::areas);
     }
@@ -239,7 +259,8 @@ class TokensTest {
             for (RequestMethod method : info.getMethodsCondition().getMethods()) {
                 for (String pattern : info.getPatternValues()) {
                     String path = pattern.replaceAll("\\{(\\w+):(?:[^{}]|\\{[^}]*})*}", "{$1}");
-                    if (path.startsWith("/api/") && isInArea(token, method.asHttpMethod(), path.replaceAll("\\{\\w+}", "1"))) {
+                    if (path.startsWith("/api/")
+                            && isInArea(token, method.asHttpMethod(), path.replaceAll("\\{\\w+}", "1"))) {
                         reached.add(method + " " + path);
                     }
                 }
@@ -249,7 +270,9 @@ class TokensTest {
     }
 
     private boolean isInArea(String token, HttpMethod method, String path) throws Exception {
-        var response = mvc.perform(request(method, path).with(withToken(token))).andReturn().getResponse();
+        var response = mvc.perform(request(method, path).with(withToken(token)))
+                .andReturn()
+                .getResponse();
         return response.getStatus() != 403 || !response.getContentAsString().contains("solo sirve para las");
     }
 

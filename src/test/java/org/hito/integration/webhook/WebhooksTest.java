@@ -215,7 +215,8 @@ class WebhooksTest {
         List<Webhook> readByBoth = table.all();
         queue.fill(readByBoth);
         queue.fill(readByBoth);
-        assertThat(table.claimDue(List.of(readByBoth.get(0).id()), UUID.randomUUID(), clock.instant())).hasSize(1);
+        assertThat(table.claimDue(List.of(readByBoth.get(0).id()), UUID.randomUUID(), clock.instant()))
+                .hasSize(1);
 
         dispatchAfter(Duration.ofSeconds(29));
         assertThat(receiver.requests()).isEmpty();
@@ -300,7 +301,8 @@ class WebhooksTest {
     }
 
     @Test
-    void thePageCreatesATeamsWebhookThatPostsALabelTheInitiativeAndALink(@Autowired Initiatives initiatives) throws Exception {
+    void thePageCreatesATeamsWebhookThatPostsALabelTheInitiativeAndALink(@Autowired Initiatives initiatives)
+            throws Exception {
         api(delete(path), 204);
         api(get(path), 404);
         assertThat(page(post("/webhooks/new").param("url", "teams").param("name", "Canal"), 422))

@@ -45,7 +45,9 @@ class GovernmentTermsTest {
     void theServerSettingAcceptsWhatReleasedVersionsDid() {
         String stored = new GovernmentTerms("*|Corona|2030-01-01|25;*||2027-12-31|4").text();
 
-        assertThat(new GovernmentTerms(stored).in("Caldas")).extracting(Term::years).containsExactly(25, 4);
+        assertThat(new GovernmentTerms(stored).in("Caldas"))
+                .extracting(Term::years)
+                .containsExactly(25, 4);
     }
 
     @Test

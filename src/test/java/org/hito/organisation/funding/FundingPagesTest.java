@@ -86,7 +86,9 @@ class FundingPagesTest {
         UUID made = contributions.of(stage.initiative()).get(0).id();
         UUID chair = scene.chair(stage);
         UUID auditor = scene.person("auditor", "AUDITOR");
-        assertThat(page(200, get(path("")), chair)).contains("data-money=\"pledged\"").doesNotContain("Alcaldía");
+        assertThat(page(200, get(path("")), chair))
+                .contains("data-money=\"pledged\"")
+                .doesNotContain("Alcaldía");
         for (String path : List.of(path(""), "/contributions/" + made)) {
             assertThat(page(200, get(path), auditor))
                     .contains("Alcaldía")

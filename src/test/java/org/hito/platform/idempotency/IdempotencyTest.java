@@ -91,7 +91,8 @@ class IdempotencyTest {
 
         assertThat(Answer.of(mvc, 201, comment("").content("{ \"mentions\": [], \"text\": \"Hola\" }")))
                 .isEqualTo(first);
-        assertThat(Answer.of(mvc, 409, comment("Otro"))).contains("Idempotency-Key", "urn:hito:problem:idempotency-key-reused");
+        assertThat(Answer.of(mvc, 409, comment("Otro")))
+                .contains("Idempotency-Key", "urn:hito:problem:idempotency-key-reused");
         Answer.of(mvc, 409, keyed("/api/tasks/" + task + "/claim").with(director));
         assertThat(scene.trail(stage)).isEqualTo(auditLog);
         assertThat(comments()).isOne();

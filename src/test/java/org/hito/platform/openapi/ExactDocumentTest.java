@@ -81,7 +81,8 @@ class ExactDocumentTest {
     @Test
     void everyBodyWithAFixedFormDescribesItsFields() {
         assertThat(operations.keySet())
-                .filteredOn(it -> operations.get(it).path("requestBody").toString().contains("/SentForm\""))
+                .filteredOn(
+                        it -> operations.get(it).path("requestBody").toString().contains("/SentForm\""))
                 .as("the form of these depends on the record")
                 .containsExactlyInAnyOrder(
                         "POST /api/firm/questions/{id}/answer",

@@ -138,8 +138,8 @@ class RequestParametersTest {
             }
             for (String path : info.getPatternValues()) {
                 for (RequestMethod method : info.getMethodsCondition().getMethods()) {
-                    List<String> documented = queryParameters(
-                            paths.path(path).path(method.name().toLowerCase(Locale.ROOT)));
+                    List<String> documented =
+                            queryParameters(paths.path(path).path(method.name().toLowerCase(Locale.ROOT)));
                     assertThat(documented)
                             .as("%s %s", method, path)
                             .isSubsetOf(UnknownParameters.known(method.name(), path, handler.createWithResolvedBean()));
@@ -155,7 +155,8 @@ class RequestParametersTest {
         UUID auditor = as.view("auditor").id();
         int checked = 0;
         for (var path : document().path("paths").properties()) {
-            String address = path.getKey().replaceAll("\\{\\w+}", UUID.randomUUID().toString());
+            String address =
+                    path.getKey().replaceAll("\\{\\w+}", UUID.randomUUID().toString());
             for (String name : queryParameters(path.getValue().path("get"))) {
                 if (!List.of(AsOfPaths.AT, "limit", "after").contains(name)) {
                     for (String value : List.of("a%00", "%2B999999999-01-01")) {
@@ -182,7 +183,9 @@ class RequestParametersTest {
                 if (!address.contains("{") && name.matches("from|to|since|until|date|year")) {
                     for (String day : List.of("0001-01-01", "9999-12-31")) {
                         String uri = address + "?" + name + "=" + (name.equals("year") ? day.substring(0, 4) : day);
-                        UUID reader = address.startsWith("/api/audit") ? as.view("auditor").id() : stage.director();
+                        UUID reader = address.startsWith("/api/audit")
+                                ? as.view("auditor").id()
+                                : stage.director();
                         if (send(reader, get(uri)).getStatus() >= 500) {
                             failed.add(uri);
                         }

@@ -56,7 +56,8 @@ class ThirdPartyNoticesTest {
 
     @Test
     void browserLibrariesJavaLibrariesAndFontsAreListed() throws IOException {
-        JsonNode dependencies = JsonMapper.shared().readTree(FRONTEND.resolve("package.json")).path("dependencies");
+        JsonNode dependencies =
+                JsonMapper.shared().readTree(FRONTEND.resolve("package.json")).path("dependencies");
         assertThat(dependencies.properties()).isNotEmpty().allSatisfy(it -> assertThat(notices)
                 .contains("=\n" + it.getKey() + " " + it.getValue().asString() + "\n"));
         assertThat(notices).contains("=\norg.camunda.bpm:camunda-engine ").doesNotContain("=\norg.junit");

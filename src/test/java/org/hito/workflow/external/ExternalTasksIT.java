@@ -142,7 +142,8 @@ class ExternalTasksIT extends ReleaseTestBase {
         String own = token;
         token = as.token(account, TokenScope.WORKER, "payroll");
         assertThat(fetch()).isEmpty();
-        List.of("complete", "failure", "bpmnError", "lock", "extendLock", "unlock").forEach(it -> call(404, id + "/" + it));
+        List.of("complete", "failure", "bpmnError", "lock", "extendLock", "unlock")
+                .forEach(it -> call(404, id + "/" + it));
         token = as.token(account, TokenScope.WRITE);
         call(403, "fetchAndLock", "'maxTasks':1");
         token = own;
@@ -199,13 +200,16 @@ class ExternalTasksIT extends ReleaseTestBase {
         call(204, id + "/unlock");
         call(204, lock, "'lockDuration':1000");
         call(204, id + "/failure");
-        assertThat(call(400, lock, "'lockDuration':1000").path("message").asString()).contains("reintentos");
+        assertThat(call(400, lock, "'lockDuration':1000").path("message").asString())
+                .contains("reintentos");
         Answer.of(mvc, 302, post("/incidents/" + id + "/retry").with(as.visitor("admin")));
         command(stage, "hold");
         call(409, lock, "'lockDuration':1000");
         command(stage, "resume");
         call(204, lock, "'lockDuration':1000");
-        assertThat(creation.trail(stage)).filteredOn("external-task.fetched"::equals).hasSize(2);
+        assertThat(creation.trail(stage))
+                .filteredOn("external-task.fetched"::equals)
+                .hasSize(2);
         call(204, id + "/complete", FUNDED);
     }
 

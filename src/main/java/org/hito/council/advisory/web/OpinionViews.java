@@ -89,7 +89,13 @@ public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
         return requests.stream()
                 .map(it -> view(
                         it,
-                        new RoundView.Named(it.body(), Objects.requireNonNull(asked.get(it.body())).nameAt(it.end() == null ? null : it.end().at())),
+                        new RoundView.Named(
+                                it.body(),
+                                Objects.requireNonNull(asked.get(it.body()))
+                                        .nameAt(
+                                                it.end() == null
+                                                        ? null
+                                                        : it.end().at())),
                         new RoundView.Named(it.initiative(), Objects.requireNonNull(about.get(it.initiative()))),
                         heads.getOrDefault(it.id(), 0),
                         known,

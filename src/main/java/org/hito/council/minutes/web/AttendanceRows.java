@@ -36,10 +36,10 @@ class AttendanceRows {
             String name,
             String institution,
             List<AttendanceChoice> modes,
- AttendanceChoice mode,
+            AttendanceChoice mode,
             @Nullable LocalTime arrived,
             @Nullable LocalTime left,
- List<PersonView> replacements) {}
+            List<PersonView> replacements) {}
 
     private final People people;
     private final CommunityCalendar calendar;
@@ -74,7 +74,10 @@ class AttendanceRows {
                             name(it, names),
                             seat.institution(),
                             modes,
-                            AttendanceChoice.ABSENT, null, null, List.of()));
+                            AttendanceChoice.ABSENT,
+                            null,
+                            null,
+                            List.of()));
         }
         return IntStream.range(0, stays.size()).mapToObj(i -> {
             Stay stay = stays.get(i);
@@ -84,7 +87,10 @@ class AttendanceRows {
                     name(stay.person(), names),
                     seat.institution(),
                     modes,
-                    stay.choice(), time(stay.from()), time(stay.until()), replacements(session, stay.person(), names));
+                    stay.choice(),
+                    time(stay.from()),
+                    time(stay.until()),
+                    replacements(session, stay.person(), names));
         });
     }
 

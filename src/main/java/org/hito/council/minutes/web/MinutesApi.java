@@ -34,12 +34,7 @@ class MinutesApi {
     private final MinutesExtracts extracts;
     private final WrittenVotes votes;
 
-    MinutesApi(
-            MinutesList list,
-            MinutesViews views,
-            MinutesPaper paper,
-            MinutesExtracts extracts,
-            WrittenVotes votes) {
+    MinutesApi(MinutesList list, MinutesViews views, MinutesPaper paper, MinutesExtracts extracts, WrittenVotes votes) {
         this.list = list;
         this.views = views;
         this.paper = paper;

@@ -42,7 +42,8 @@ public class MinutesViews {
             People people,
             CommunityCalendar calendar,
             MinutesContext.Loader contexts,
-            Commands commands, VotingLogAccess logs) {
+            Commands commands,
+            VotingLogAccess logs) {
         this.paper = paper;
         this.votes = votes;
         this.people = people;
@@ -109,7 +110,7 @@ public class MinutesViews {
                 it.status(),
                 calendar.at(it.about()),
                 logs.text(it, language()),
- it.corrects(),
+                it.corrects(),
                 it.correctedBy(),
                 it.digest(),
                 paper.entryHash(it),

@@ -107,8 +107,7 @@ public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm
         List<SessionSeat> seats = filled(session);
         List<FieldError> errors = new ArrayList<>();
         for (int i = 0; i < seats.size(); i++) {
-            if (form.seats().get(i).mode().bySubstitute()
-                    && seats.get(i).substitute() == null) {
+            if (form.seats().get(i).mode().bySubstitute() && seats.get(i).substitute() == null) {
                 errors.add(FieldError.of("seats[" + i + "].mode", "option"));
             }
         }

@@ -162,7 +162,8 @@ class SessionPages {
         try {
             return commands.execute(commands.definition(RecordAttendance.class), Target.of(session), context -> {
                 if (params.toSingleValueMap().entrySet().stream()
-                        .anyMatch(it -> it.getKey().startsWith(SEAT) && it.getValue().isEmpty())) {
+                        .anyMatch(it ->
+                                it.getKey().startsWith(SEAT) && it.getValue().isEmpty())) {
                     throw StateMoved.slip("problem.attendance-incomplete");
                 }
                 attendance.record(context.session(), modes(params));

@@ -104,7 +104,8 @@ public record SessionView(
 
         /** Like {@code now}, as the attendance form shows it. */
         public AttendanceChoice choice() {
-            return AttendanceChoice.of(now, !stays.isEmpty() && stays.get(stays.size() - 1).remote());
+            return AttendanceChoice.of(
+                    now, !stays.isEmpty() && stays.get(stays.size() - 1).remote());
         }
     }
 

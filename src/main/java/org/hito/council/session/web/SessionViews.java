@@ -66,7 +66,8 @@ class SessionViews {
             Initiatives initiatives,
             People people,
             CommunityCalendar calendar,
-            Commands commands, OwnWords words) {
+            Commands commands,
+            OwnWords words) {
         this.bodies = bodies;
         this.attendance = attendance;
         this.attendants = attendants;
@@ -178,8 +179,13 @@ class SessionViews {
                 at(seat.gone()),
                 seat.sat().stream()
                         .map(it -> new SessionView.StayView(
-                                who(it.person(), names), it.mode(), calendar.at(it.from()), at(it.until()), it.remote()))
- .toList(), seat.isOf(standing.person()),
+                                who(it.person(), names),
+                                it.mode(),
+                                calendar.at(it.from()),
+                                at(it.until()),
+                                it.remote()))
+                        .toList(),
+                seat.isOf(standing.person()),
                 apology != null,
                 apology != null && (standing.runs() || apology.person().equals(standing.person()))
                         ? apology.grounds()

@@ -73,8 +73,7 @@ class DeliveryPages {
         }
         model.addAttribute("service", service);
         model.addAttribute("q", q);
-        PageOf<Organisation> firms =
-                organisations.page(new RegisterFilter(q, ActorKind.FIRM), after, FIRMS);
+        PageOf<Organisation> firms = organisations.page(new RegisterFilter(q, ActorKind.FIRM), after, FIRMS);
         model.addAttribute("page", firms);
         model.addAttribute("served", deliver.served(service));
         model.addAttribute(

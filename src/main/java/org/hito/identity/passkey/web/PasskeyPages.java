@@ -43,7 +43,8 @@ class PasskeyPages {
         if (!Sessions.knowPasskeys(request)) {
             return page;
         }
-        return credentials.confirmation(Passkeys.PAGE)
+        return credentials
+                .confirmation(Passkeys.PAGE)
                 .map(it -> page.addObject("identityConfirmation", it))
                 .orElseGet(() -> forms.toMake(page, people.current(), request));
     }

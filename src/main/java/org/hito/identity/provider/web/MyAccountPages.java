@@ -24,7 +24,12 @@ class MyAccountPages {
     private final NewCredentials credentials;
     private final Providers providers;
 
-    MyAccountPages(MyAccounts accounts, JoinAccount joining, CurrentActor currentActor, NewCredentials credentials, Providers providers) {
+    MyAccountPages(
+            MyAccounts accounts,
+            JoinAccount joining,
+            CurrentActor currentActor,
+            NewCredentials credentials,
+            Providers providers) {
         this.accounts = accounts;
         this.joining = joining;
         this.currentActor = currentActor;
@@ -35,7 +40,9 @@ class MyAccountPages {
     @GetMapping
     String show(HttpServletRequest request, Model model) {
         model.addAttribute("accounts", accounts.mine());
-        var confirmation = credentials.confirmation(MyAccounts.PAGE).filter(it -> !providers.names().isEmpty());
+        var confirmation = credentials
+                .confirmation(MyAccounts.PAGE)
+                .filter(it -> !providers.names().isEmpty());
         model.addAttribute("identityConfirmation", confirmation.orElse(null));
         model.addAttribute("ways", confirmation.isPresent() ? List.of() : joining.ways(currentActor.person(), request));
         return "identity/my-accounts";

@@ -19,7 +19,6 @@ import org.hito.organisation.funding.Contribution;
 import org.hito.organisation.funding.ContributionList;
 import org.hito.organisation.funding.ContributionSource;
 import org.hito.organisation.funding.ContributionStatus;
-import org.hito.organisation.funding.Contributions;
 import org.hito.organisation.funding.InKind;
 import org.hito.organisation.register.ActorKindsPolicy;
 import org.hito.organisation.register.ActorRegister;

@@ -19,8 +19,11 @@ public record AskedActors(
         @Nullable String size,
         @Nullable String municipality,
         @Nullable String initiative,
-        @Parameter(description = "The whole tax id, with or without dots and check digit. Finds at most one organisation")
-        @Nullable String taxId) {
+        @Parameter(
+                        description =
+                                "The whole tax id, with or without dots and check digit. Finds at most one organisation")
+                @Nullable
+                String taxId) {
 
     /** In the place of what cannot be an id of ours: nobody takes part there. */
     private static final UUID NOTHING = new UUID(0, 0);

@@ -58,7 +58,8 @@ class ClosingReport {
             Amounts amounts,
             Moments moments,
             MessageSource texts,
-            KnownDifferences differences, ProjectAccess access) {
+            KnownDifferences differences,
+            ProjectAccess access) {
         this.differences = differences;
         this.read = read;
         this.entries = entries;
