@@ -131,7 +131,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
     }
 
     @Test
-    void nobody_is_preselected_as_present() {
+    void pages_preselect_nobody_as_present() {
         convene(CouncilRule.SIMPLE);
         send(200, member(1), session + "/apologies", "{}");
         clock.moveTo(planned);
@@ -140,7 +140,11 @@ class SessionTimeAndPlaceTest extends SessionFixture {
 
         assertThat(JsonPath.<List<String>>read(
                         client.text(secretary, get("/api/tasks/" + tasks.get(0) + "/form")), "$.data.seats[*].mode"))
-                .containsOnly("ABSENT");
+                .as("released clients send the initial values back")
+                .contains("IN_PERSON");
+        assertThat(Answer.of(mvc, 200, get("/tasks/" + tasks.get(0)).with(as.visitor(secretary))))
+                .containsPattern("value=\"ABSENT\"[^>]* (selected|checked)")
+                .doesNotContainPattern("value=\"IN_PERSON\"[^>]* (selected|checked)");
         assertThat(page(secretary, session))
                 .containsOnlyOnce("value=\"ABSENT\" selected")
                 .doesNotContain("value=\"IN_PERSON\" selected");

@@ -20,6 +20,7 @@ import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.platform.web.Paths;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
@@ -61,7 +62,7 @@ public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        return prefill(sessions.get(UUID.fromString(task.businessKey())), false);
+        return prefill(sessions.get(UUID.fromString(task.businessKey())), !Paths.isPageRequest());
     }
 
     /**
