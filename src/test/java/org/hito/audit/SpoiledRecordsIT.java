@@ -10,6 +10,8 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +26,7 @@ import javax.sql.DataSource;
 import org.hito.audit.SpoiledRecords.Compared;
 import org.hito.audit.record.SummaryCheck;
 import org.hito.dashboard.DifferenceWords;
+import org.hito.platform.past.Past;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
@@ -204,7 +207,18 @@ class SpoiledRecordsIT {
     private final Random random = new Random(17);
 
     @Test
-    void forgedActionsAgreementsAndAdvocacyAreNamed() throws SQLException {
+    void actionsNetworksAndSettingsMatchOnEarlierDays(@Autowired Past past, @Autowired Clock clock) {
+        Set<String> kinds = Set.of("plan-action", "network", "community-setting", "agreement", "representation");
+        for (int daysAgo : List.of(1, 30, 120, 400)) {
+            past.read(
+                    clock.instant().minus(Duration.ofDays(daysAgo)),
+                    () -> assertThat(records.differences(it -> kinds.contains(it.name())))
+                            .isEmpty());
+        }
+    }
+
+    @Test
+    void forgedActionsAndAgreementsAreNamed() throws SQLException {
         Map<String, String> forgeries = Map.of(
                 "plan-action",
                 """
@@ -222,9 +236,7 @@ class SpoiledRecordsIT {
                 UPDATE operation_agreement SET text = text || '.'
                 UPDATE operation_signature SET signed_on = signed_on - 1
                 DELETE FROM operation_signature
-                """,
-                "representation",
-                "UPDATE operation_representation SET topic = 'Otro'");
+                """);
         List<String> missed = owning(owner -> forgeries.entrySet().stream()
                 .flatMap(it -> Forgeries.missed(records, owner, it.getKey(), it.getValue()).stream())
                 .toList());

@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.sql.SQLException;
+import java.time.LocalDate;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.hito.audit.record.EarlierRecords;
 import org.hito.platform.Sha256;
 import org.hito.testing.WebhookReceiver;
 import org.junit.jupiter.api.AfterAll;
@@ -92,6 +94,14 @@ class FormatElevenIT extends ReleasedData {
     @Test
     void theRecordsMatchTheAuditLog() {
         assertThat(get("auditor", "/api/audit/records")).isEmpty();
+        EarlierRecords earlier = context.getBean(EarlierRecords.class);
+        for (int daysAgo : List.of(1, 200)) {
+            earlier.look(LocalDate.now(clock).minusDays(daysAgo));
+        }
+        assertThat(earlier.last()).isEmpty();
+        assertThat(get("auditor", "/api/audit/alarms?state=ALL")).isEmpty();
+        assertThat(jdbc.queryForList("SELECT DISTINCT event FROM audit_entry", String.class))
+                .contains("community.setting-stored", "operation.action-carried-over", "business.network-carried-over");
     }
 
     @Test

@@ -7,8 +7,11 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 
 import com.jayway.jsonpath.JsonPath;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.UUID;
 import org.assertj.core.api.AbstractStringAssert;
+import org.hito.audit.Forgeries;
+import org.hito.audit.RecordCheck;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
@@ -24,8 +27,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -181,7 +186,8 @@ class QuestionsOfTheMethodTest {
     }
 
     @Test
-    void doesItSpeakForFirmsBeforeGovernment() {
+    void doesItSpeakForFirmsBeforeGovernment(
+            @Autowired RecordCheck records, @Autowired JdbcTemplate jdbc, @Autowired TransactionTemplate transaction) {
         made(
                 path + "/representation",
                 """
@@ -190,6 +196,12 @@ class QuestionsOfTheMethodTest {
                 """);
 
         page(path + "/representation").contains("Arancel del hilo", "Ministerio de Comercio");
+        String forged = "INSERT INTO operation_representation SELECT id, version + 1, initiative, 'Otro', forum, mandate,"
+                + " general_interest, position, meetings, outcome, result, evidence, person, at"
+                + " FROM operation_representation";
+        List<String> missed = transaction.execute(status ->
+                Forgeries.missed(records, jdbc, "representation", forged));
+        assertThat(missed).as("forgeries that the audit does not find").isEmpty();
     }
 
     @Test

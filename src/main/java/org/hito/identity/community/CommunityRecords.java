@@ -16,6 +16,7 @@ import org.hito.audit.record.Baseline;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RecordedBaselines;
+import org.hito.platform.PastMoment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -74,11 +75,19 @@ class CommunityRecords implements RecordDeclaration {
                                 Set.of(DecideSettings.CHANGED, STORED),
                                 List.of(NAME),
                                 List.of(VALUE),
-                                Match.LAST,
+                                match(),
                                 new SettingRows(),
                                 Reading::unlessErased)
                         .since(VALUE)
                         .alwaysEntered())));
+    }
+
+    /**
+     * A migration dates its row by the database's clock, and the baseline its entry by Hito's. So an earlier day may have the entry
+     * without the row.
+     */
+    private static Match match() {
+        return PastMoment.read() == null ? Match.LAST : Match.COPY;
     }
 
     private Baseline baseline(String setting) {

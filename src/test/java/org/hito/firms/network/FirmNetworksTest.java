@@ -167,6 +167,10 @@ class FirmNetworksTest {
                         DELETE FROM business_network_presence
                         """));
         assertThat(missed).isEmpty();
+
+        String merge = "{\"other\":\"%s\",\"take\":[],\"grounds\":\"Son la misma.\"}".formatted(two);
+        send(200, stage, post("/api/actors/" + one + "/merge"), merge);
+        assertThat(records.differences(it -> it.name().equals("network"))).as("after a merge").isEmpty();
     }
 
     private String firm(Stage stage) {
