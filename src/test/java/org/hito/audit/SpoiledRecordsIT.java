@@ -218,8 +218,10 @@ class SpoiledRecordsIT {
     }
 
     @Test
-    void forgedActionsAndAgreementsAreNamed() throws SQLException {
-        Map<String, String> forgeries = Map.of(
+    void forgedActionsAreNamed() throws SQLException {
+        List<String> missed = owning(owner -> Forgeries.missed(
+                records,
+                owner,
                 "plan-action",
                 """
                 UPDATE operation_action SET progress = 99 WHERE progress = 0
@@ -230,16 +232,7 @@ class SpoiledRecordsIT {
                 UPDATE operation_action SET money = 1
                 UPDATE operation_action SET owner = 'Nadie'
                 DELETE FROM operation_action
-                """,
-                "agreement",
-                """
-                UPDATE operation_agreement SET text = text || '.'
-                UPDATE operation_signature SET signed_on = signed_on - 1
-                DELETE FROM operation_signature
-                """);
-        List<String> missed = owning(owner -> forgeries.entrySet().stream()
-                .flatMap(it -> Forgeries.missed(records, owner, it.getKey(), it.getValue()).stream())
-                .toList());
+                """));
         assertThat(missed).isEmpty();
     }
 

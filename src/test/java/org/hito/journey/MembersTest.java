@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import org.hito.audit.Forgeries;
+import org.hito.audit.RecordCheck;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
@@ -41,7 +45,8 @@ class MembersTest {
     }
 
     @Test
-    void membersSignWithTheirAccountOrOnPaper() {
+    void membersSignWithTheirAccountOrOnPaper(
+            @Autowired RecordCheck records, @Autowired JdbcTemplate sql, @Autowired TransactionTemplate transaction) {
         String agreement = initiative + "/agreement";
         assertThat(client.post("council1", agreement, Map.of("data", Map.of("text", "x".repeat(30))))
                         .status())
@@ -81,6 +86,11 @@ class MembersTest {
         assertThat(anew.path("missing").size())
                 .isEqualTo(written.path("missing").size());
         client.get("admin", agreement).must(404);
+
+        String forged = "INSERT INTO operation_agreement SELECT initiative, version + 9, text, person, at"
+                + " FROM operation_agreement";
+        List<String> missed = transaction.execute(status -> Forgeries.missed(records, sql, "agreement", forged));
+        assertThat(missed).as("forgeries that the audit does not find").isEmpty();
     }
 
     private List<JsonNode> mine(String person) {
