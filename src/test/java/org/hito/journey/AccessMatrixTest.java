@@ -71,6 +71,7 @@ class AccessMatrixTest {
             "GET /me",
             "GET /me/password",
             "POST /me/password",
+            "POST /me/password-check",
             "GET /me/accounts",
             "GET /api/me/accounts",
             "GET /me/tokens",
