@@ -1,6 +1,7 @@
 -- member: for whom an officer typed the statement, or whose attendance was corrected.
 -- correction: the corrected attendance; the text of such a row holds only the reasons.
 ALTER TABLE council_session_remark ADD COLUMN member uuid, ADD COLUMN correction text;
+SELECT keep_past('council_session_remark');
 
 -- A correction of attendance can change who signs a draft. From the approval on, text and signers are fixed.
 CREATE OR REPLACE FUNCTION council_minutes_state_only() RETURNS trigger LANGUAGE plpgsql AS $$
