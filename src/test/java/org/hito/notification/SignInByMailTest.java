@@ -286,7 +286,7 @@ class SignInByMailTest {
         send(post("/me/password-check")
                 .with(csrf())
                 .cookie(session)
-                .param("password", password)
+                .param("current", password)
                 .param("to", "/me/passkeys"));
         return send(get("/me/passkeys").cookie(session)).getContentAsString();
     }

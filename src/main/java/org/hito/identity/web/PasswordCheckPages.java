@@ -31,12 +31,12 @@ class PasswordCheckPages {
 
     @PostMapping("/me/password-check")
     String check(
-            @RequestParam(defaultValue = "") @Secret String password,
+            @RequestParam(defaultValue = "") @Secret String current,
             @RequestParam @Nullable String to,
             HttpSession session,
             RedirectAttributes redirect) {
         try {
-            if (!Idempotency.preparing(() -> passwords.isOfActing(password))) {
+            if (!Idempotency.preparing(() -> passwords.isOfActing(current))) {
                 throw passwords.wrong();
             }
             credentials.presented(session, IdentityCheck.CheckMethod.PASSWORD);
