@@ -1,7 +1,7 @@
 package org.hito.firms.commitment;
 
 import static org.hito.audit.Comparison.STATUS;
-import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.ReadRule.TEAM;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -59,14 +59,14 @@ class CommitmentRecords implements RecordDeclaration {
                         "it.description",
                         "/initiatives/{it.initiative}/commitments"))
                 .parts("business_commitment_result")
-                .readableBy(READERS)
+                .readableBy(TEAM)
                 .events(
                         "actor.commitment-dropped",
                         "actor.commitment-recorded",
                         "business.commitment-kept",
                         "business.commitment-not-kept",
                         "business.commitment-partly-kept")
-                .processes(READERS, "commitment-check")
+                .processes(TEAM, "commitment-check")
                 .page("/commitments/{id}")
                 .titledByNameOf("actor", "actor")
                 .otherLinks(this::links)

@@ -10,6 +10,7 @@ import org.hito.firms.need.Need;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamAccess;
+import org.hito.organisation.register.CommitmentKind;
 import org.hito.organisation.register.MadeCommitments;
 import org.hito.organisation.register.MadeCommitments.Made;
 import org.hito.platform.CommunityCalendar;
@@ -18,7 +19,10 @@ import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Commitments with what became of them: whoever sees the register of the initiative, which names them, reads it. */
+/**
+ * Commitments and their results, for whoever sees the initiative's register. A commitment of money shows who is in debt, so it is
+ * only for the team and auditors.
+ */
 @Component
 public class Commitments implements SubjectLoader<FollowedCommitment> {
 
@@ -52,13 +56,14 @@ public class Commitments implements SubjectLoader<FollowedCommitment> {
     /** By the name of who made them. */
     public List<FollowedCommitment> of(UUID initiative) {
         access.visible(initiative);
-        return followed(made.of(initiative));
+        return followed(made.of(initiative).stream().filter(this::isReadable).toList());
     }
 
     /** Those of an organisation that the acting person sees. */
     List<FollowedCommitment> ofOrganisation(UUID organisation) {
         return followed(made.ofOrganisation(organisation).stream()
                 .filter(it -> access.seesMoreThanName(initiatives.get(it.initiative())))
+                .filter(this::isReadable)
                 .toList());
     }
 
@@ -75,6 +80,9 @@ public class Commitments implements SubjectLoader<FollowedCommitment> {
     private FollowedCommitment known(UUID id) {
         Made found = made.find(id).orElseThrow(() -> new NotFound(UNKNOWN));
         team.mustSee(found.initiative(), UNKNOWN);
+        if (!isReadable(found)) {
+            throw new NotFound(UNKNOWN);
+        }
         return followed(List.of(found)).get(0);
     }
 
@@ -82,6 +90,11 @@ public class Commitments implements SubjectLoader<FollowedCommitment> {
     List<FollowedCommitment> asked(UUID ask) {
         return followed(
                 table.asked(ask).stream().map(it -> made.find(it).orElseThrow()).toList());
+    }
+
+    private boolean isReadable(Made it) {
+        return it.commitment().kind() != CommitmentKind.MONEY
+                || team.readsConfidential(initiatives.get(it.initiative()));
     }
 
     private List<FollowedCommitment> followed(List<Made> found) {

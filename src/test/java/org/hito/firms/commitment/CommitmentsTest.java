@@ -104,6 +104,33 @@ class CommitmentsTest {
     }
 
     @Test
+    void an_adviser_does_not_learn_who_failed_to_pay() {
+        Stage stage = scene.registered();
+        commit(stage, CommitmentKind.MONEY);
+        String initiative = "/initiatives/" + stage.initiative();
+        String all = send(200, stage, get("/api" + initiative + "/commitments"), null);
+        String path = "/api/commitments/" + JsonPath.read(all, "$.items[0].id");
+        send(
+                200,
+                stage,
+                post(path + "/result"),
+                told("\"kept\":\"PARTLY\",\"amount\":1000,\"words\":\"Quedó debiendo\""));
+        UUID adviser = scene.adviser(stage);
+
+        Answer.of(mvc, 404, get(path).with(as.person(adviser)));
+        String firm = "/actors/" + JsonPath.read(all, "$.items[0].by.id");
+        for (String page : List.of(initiative + "/commitments", firm)) {
+            assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(stage.director()))))
+                    .contains("Quedó debiendo");
+            assertThat(Answer.of(mvc, 200, get(page).with(as.visitor(adviser)))).doesNotContain("Quedó debiendo");
+        }
+        String history = "/api" + initiative + "/history?limit=200";
+        assertThat(send(200, stage, get(history), null)).contains("Quedó debiendo");
+        assertThat(Answer.of(mvc, 200, get(history).with(as.person(scene.chair(stage)))))
+                .doesNotContain("Quedó debiendo", "Ayuda a la iniciativa");
+    }
+
+    @Test
     void a_correction_tells_what_it_takes_back_and_leads_there() {
         Stage stage = scene.registered();
         commit(stage, CommitmentKind.TIME);

@@ -170,7 +170,9 @@ class FirmNetworksTest {
 
         String merge = "{\"other\":\"%s\",\"take\":[],\"grounds\":\"Son la misma.\"}".formatted(two);
         send(200, stage, post("/api/actors/" + one + "/merge"), merge);
-        assertThat(records.differences(it -> it.name().equals("network"))).as("after a merge").isEmpty();
+        assertThat(records.differences(it -> it.name().equals("network")))
+                .as("after a merge")
+                .isEmpty();
     }
 
     private String firm(Stage stage) {
