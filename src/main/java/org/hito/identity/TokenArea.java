@@ -18,7 +18,7 @@ public enum TokenArea {
             "/initiatives/*/expenses",
             "/initiatives/*/funding",
             "/actors/*/contributions",
-            "/actors/*/statement*/**",
+            "/actors/*/statement*",
             "GET /initiatives",
             "GET /projects",
             "GET /actors",

@@ -213,8 +213,7 @@ class TokensTest {
                         "POST /api/contributions",
                         "POST /api/projects/{id}/spendings",
                         "GET /api/actors",
-                        "GET /api/actors/{id}/statement.pdf",
-                        "GET /api/actors/{id}/statement/proof.zip")
+                        "GET /api/actors/{id}/statement.pdf")
                 .filteredOn(it -> !it.startsWith("GET"))
                 .isNotEmpty()
                 .allMatch(it -> it.matches("POST /api/(contributions.*|charges.*|documents|.*/(spendings|expenses))"));
@@ -232,7 +231,7 @@ class TokensTest {
                         "POST /api/indicators/{id}/measurements",
                         "GET /api/events",
                         "POST /api/webhooks")
-                .noneMatch(it -> it.matches(".*(merge|eras|takeout|backup|people|audit|tokens).*"));
+                .noneMatch(it -> it.matches(".*(merge|eras|proof|takeout|backup|people|audit|tokens).*"));
     }
 
     @Test
