@@ -14,10 +14,12 @@ class AuditMetrics implements MeterBinder {
 
     private final Checkpoints checkpoints;
     private final Clock clock;
+    private final RecordAlarms records;
 
-    AuditMetrics(Checkpoints checkpoints, Clock clock) {
+    AuditMetrics(Checkpoints checkpoints, Clock clock, RecordAlarms records) {
         this.checkpoints = checkpoints;
         this.clock = clock;
+        this.records = records;
     }
 
     @Override
@@ -34,5 +36,10 @@ class AuditMetrics implements MeterBinder {
                             "Time since the audit log was last compared with its checkpoints, which happens hourly.")
                     .register(registry);
         }
+        // Last, because it needs the database.
+        long changed = records.all().stream().filter(RecordAlarm::isOpen).count();
+        Gauge.builder("hito.record.alarms", () -> changed)
+                .description("Records that were found to differ from the audit log, and still do.")
+                .register(registry);
     }
 }

@@ -210,20 +210,20 @@ class SpoiledRecordsIT {
     void actionsNetworksAndSettingsMatchOnEarlierDays(@Autowired Past past, @Autowired Clock clock) {
         Set<String> kinds = Set.of("plan-action", "network", "community-setting", "agreement", "representation");
         for (int daysAgo : List.of(1, 30, 120, 400)) {
-            past.read(
-                    clock.instant().minus(Duration.ofDays(daysAgo)),
-                    () -> assertThat(records.differences(it -> kinds.contains(it.name())))
-                            .isEmpty());
+            past.read(clock.instant().minus(Duration.ofDays(daysAgo)), () -> assertThat(
+                            records.differences(it -> kinds.contains(it.name())))
+                    .isEmpty());
         }
     }
 
     @Test
     void forgedActionsAreNamed() throws SQLException {
-        List<String> missed = owning(owner -> Forgeries.missed(
-                records,
-                owner,
-                "plan-action",
-                """
+        List<String> missed = owning(
+                owner -> Forgeries.missed(
+                        records,
+                        owner,
+                        "plan-action",
+                        """
                 UPDATE operation_action SET progress = 99 WHERE progress = 0
                 UPDATE operation_action SET progress = progress - 1 WHERE progress > 0
                 UPDATE operation_action SET status = 'DONE' WHERE status <> 'DONE'

@@ -86,6 +86,7 @@ class MetricsPortIT {
                             "hito_request_seconds_total",
                             "hito_requests_total",
                             "hito_trail_alarms",
+                            "hito_record_alarms",
                             "hito_webhooks_failing",
                             "hito_webhooks_undelivered");
         } finally {

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.UUID;
 import org.hito.audit.RecordAlarm;
@@ -56,6 +58,9 @@ class RecordAlarmsTest {
     @Autowired
     As as;
 
+    @Autowired
+    List<MeterBinder> metrics;
+
     private UUID auditor;
     private UUID admin;
 
@@ -76,11 +81,13 @@ class RecordAlarmsTest {
             page(auditor, page);
             records.compare();
             assertThat(alarmsOf(initiative)).hasSize(forgery).first().matches(RecordAlarm::isOpen);
+            assertThat(openAlarmsMetric()).isEqualTo(1);
             assertThat(api("/api/audit/alarms?state=STANDING")).contains("RECORD_DIFFERS", initiative.toString());
 
             jdbc.update("UPDATE initiative SET name = ? WHERE id = ?", name, initiative);
             page(auditor, page);
             assertThat(alarmsOf(initiative)).hasSize(forgery).noneMatch(RecordAlarm::isOpen);
+            assertThat(openAlarmsMetric()).isZero();
         }
 
         assertThat(api("/api/audit/alarms?state=STANDING")).doesNotContain(initiative.toString());
@@ -132,6 +139,14 @@ class RecordAlarmsTest {
         });
 
         assertThat(forgedSettings()).isEmpty();
+    }
+
+    private double openAlarmsMetric() {
+        var registry = new SimpleMeterRegistry();
+        metrics.stream()
+                .filter(it -> it.getClass().getPackage().equals(RecordAlarms.class.getPackage()))
+                .forEach(it -> it.bindTo(registry));
+        return registry.get("hito.record.alarms").gauge().value();
     }
 
     private List<String> forgedSettings() {
