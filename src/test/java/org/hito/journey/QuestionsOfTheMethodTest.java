@@ -196,11 +196,11 @@ class QuestionsOfTheMethodTest {
                 """);
 
         page(path + "/representation").contains("Arancel del hilo", "Ministerio de Comercio");
-        String forged = "INSERT INTO operation_representation SELECT id, version + 1, initiative, 'Otro', forum, mandate,"
-                + " general_interest, position, meetings, outcome, result, evidence, person, at"
-                + " FROM operation_representation";
-        List<String> missed = transaction.execute(status ->
-                Forgeries.missed(records, jdbc, "representation", forged));
+        String forged =
+                "INSERT INTO operation_representation SELECT id, version + 1, initiative, 'Otro', forum, mandate,"
+                        + " general_interest, position, meetings, outcome, result, evidence, person, at"
+                        + " FROM operation_representation";
+        List<String> missed = transaction.execute(status -> Forgeries.missed(records, jdbc, "representation", forged));
         assertThat(missed).as("forgeries that the audit does not find").isEmpty();
     }
 

@@ -43,34 +43,34 @@ class ActionLog {
             "operation.action-told",
             "operation.action-told-by-owner");
 
-    /** @param column an SQL expression on the action {@code a} */
+    /** @param column an SQL expression on the columns of the action */
     private record Field(String name, String column, Function<YearAction, @Nullable Object> value) {}
 
     private static final List<Field> FIELDS = List.of(
-            new Field("actionName", "a.name", YearAction::name),
-            new Field("actionAxis", "a.axis", it -> it.axis().name()),
-            new Field("actionDeliverable", "a.deliverable", YearAction::deliverable),
-            new Field("actionOwner", "a.owner", YearAction::owner),
-            new Field("actionStart", "a.starts_on", it -> it.start().toString()),
-            new Field("actionEnd", "a.ends_on", it -> it.end().toString()),
-            new Field("actionWaits", "a.waits", YearAction::waits),
-            new Field("actionWaitsFor", "array_to_string(a.waits_for, ', ')", it -> it.waitsFor().stream()
+            new Field("actionName", "name", YearAction::name),
+            new Field("actionAxis", "axis", it -> it.axis().name()),
+            new Field("actionDeliverable", "deliverable", YearAction::deliverable),
+            new Field("actionOwner", "owner", YearAction::owner),
+            new Field("actionStart", "starts_on", it -> it.start().toString()),
+            new Field("actionEnd", "ends_on", it -> it.end().toString()),
+            new Field("actionWaits", "waits", YearAction::waits),
+            new Field("actionWaitsFor", "array_to_string(waits_for, ', ')", it -> it.waitsFor().stream()
                     .map(UUID::toString)
                     .collect(Collectors.joining(", "))),
-            new Field("actionCost", "a.money", YearAction::money),
-            new Field("actionIndicator", "a.indicator", YearAction::indicator),
-            new Field("actionBaseline", "a.baseline", YearAction::baseline),
-            new Field("actionProgress", "a.progress", YearAction::progress),
-            new Field("actionStatus", "a.status", it -> it.status().name()),
-            new Field("actionNote", "a.note", YearAction::note));
+            new Field("actionCost", "money", YearAction::money),
+            new Field("actionIndicator", "indicator", YearAction::indicator),
+            new Field("actionBaseline", "baseline", YearAction::baseline),
+            new Field("actionProgress", "progress", YearAction::progress),
+            new Field("actionStatus", "status", it -> it.status().name()),
+            new Field("actionNote", "note", YearAction::note));
 
     private static final String YEAR = "actionYear";
     private static final List<String> COMPARED =
             Stream.concat(Stream.of(YEAR), FIELDS.stream().map(Field::name)).toList();
     private static final String QUERY =
             """
-            SELECT y.initiative, a.id AS "planAction", y.year AS "actionYear", %s
-            FROM operation_action a JOIN operation_year y ON y.id = a.year
+            SELECT y.initiative, a.id AS "planAction", y.number AS "actionYear", %s
+            FROM operation_action a JOIN (SELECT id, initiative, year AS number FROM operation_year) y ON y.id = a.year
             """
                     .formatted(FIELDS.stream()
                             .map(it -> it.column() + " AS \"" + it.name() + "\"")
