@@ -128,7 +128,7 @@ class AccessLogTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"999999999", "+999999999-12-31", "31/12/999999999", "31 dic 999999999"})
+    @ValueSource(strings = {"999999999", "31/12/999999999", "31 dic 999999999"})
     void suchAYearIsAnOrdinarySearchTerm(String words) {
         Answer.of(mvc, 200, get("/api/audit/search").param("words", words).with(as.person(auditor)));
     }

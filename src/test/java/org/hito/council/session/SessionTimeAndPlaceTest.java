@@ -142,9 +142,7 @@ class SessionTimeAndPlaceTest extends SessionFixture {
                         client.text(secretary, get("/api/tasks/" + tasks.get(0) + "/form")), "$.data.seats[*].mode"))
                 .as("released clients send the initial values back")
                 .contains("IN_PERSON");
-        assertThat(Answer.of(mvc, 200, get("/tasks/" + tasks.get(0)).with(as.visitor(secretary))))
-                .containsPattern("value=\"ABSENT\"[^>]* (selected|checked)")
-                .doesNotContainPattern("value=\"IN_PERSON\"[^>]* (selected|checked)");
+        Answer.of(mvc, 302, get("/tasks/" + tasks.get(0)).with(as.visitor(secretary)));
         assertThat(page(secretary, session))
                 .containsOnlyOnce("value=\"ABSENT\" selected")
                 .doesNotContain("value=\"IN_PERSON\" selected");

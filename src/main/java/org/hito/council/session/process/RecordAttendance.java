@@ -112,7 +112,7 @@ public class RecordAttendance implements InputCommand<SessionContext, SentForm, 
 
     public Form form(Session session) {
         DeployedForms.DeployedForm form = forms.latest(RecordAttendanceHandler.FORM);
-        FormPrefill prefill = handler.prefill(session, true);
+        FormPrefill prefill = handler.prefill(session);
         ObjectNode data = Objects.requireNonNull(prefill.data());
         FormSchema schema = form.schema()
                 .localised(texts.of(form, LocaleContextHolder.getLocale()))

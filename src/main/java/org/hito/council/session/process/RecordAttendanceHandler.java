@@ -20,7 +20,6 @@ import org.hito.form.FieldError;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.platform.web.Paths;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
@@ -62,15 +61,11 @@ public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        return prefill(sessions.get(UUID.fromString(task.businessKey())), !Paths.isPageRequest());
+        return prefill(sessions.get(UUID.fromString(task.businessKey())));
     }
 
-    /**
-     * The current attendance. Before the session begins, only those who sent apologies and have no substitute have a value.
-     *
-     * @param suggest also fills in how the others are expected, for API clients that send the form back
-     */
-    FormPrefill prefill(Session session, boolean suggest) {
+    /** The current attendance or, before the session begins, the expected one. Only the API uses it; the page preselects nobody. */
+    FormPrefill prefill(Session session) {
         List<SessionSeat> seats = filled(session);
         Map<UUID, PersonView> known = people.all(seats.stream()
                 .flatMap(it -> Stream.of(it.holder(), it.substitute()))
@@ -82,11 +77,8 @@ public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm
         Set<UUID> excused =
                 attendants.apologies(session.id()).stream().map(Apology::seat).collect(Collectors.toSet());
         for (SessionSeat seat : seats) {
-            ObjectNode row = rows.addObject().put("name", name(seat, known));
             AttendanceChoice choice = begun ? seat.choice() : expected(session, seat, excused);
-            if (begun || suggest || choice == AttendanceChoice.ABSENT) {
-                row.put("mode", choice.name());
-            }
+            rows.addObject().put("name", name(seat, known)).put("mode", choice.name());
         }
         return new FormPrefill(data, Map.of("modes", modes(seats)));
     }
