@@ -58,8 +58,8 @@ public class Projects implements ProjectNames {
     private record RunningIn(UUID initiative) {}
 
     public List<Project> all(Collection<UUID> ids) {
-        // long lists are not kept for the rest of the request
-        return ids.size() == 1 ? ReadOnce.all(ids, One::new, Project::id, whole::all) : whole.all(ids);
+        // Long lists are not kept for the rest of the request. A missing project is, such as one of a later day.
+        return ids.size() == 1 ? ReadOnce.read(new One(ids.iterator().next()), () -> whole.all(ids)) : whole.all(ids);
     }
 
     /** Names of what each of these working groups carries, in the order in which it was proposed. */
