@@ -35,10 +35,12 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** What a monitoring system, a client and the log get while the database refuses every connection. */
@@ -73,6 +75,14 @@ class DatabaseOutageIT {
     DatabaseMonitor monitor;
 
     private MetricsPort metrics;
+
+    /** Any other application that starts in this JVM resets Logback, which removes the filter. */
+    @BeforeEach
+    void installLogFilter(@Autowired @Qualifier("outageLogFilter") SmartLifecycle filter) {
+        if (!filter.isRunning()) {
+            filter.start();
+        }
+    }
 
     @BeforeEach
     void openMetrics() {
