@@ -245,8 +245,8 @@ class ToldDemonstrationIT {
         Set<String> seen = new HashSet<>();
         entries().forEach(stream -> stream.stream()
                 .filter(it -> it.event().equals("task.submitted") && seen.add(String.valueOf(it.reference())))
-                .flatMap(it -> inside(form(
-                        String.valueOf(Objects.requireNonNull(it.data()).get("task")))))
+                .flatMap(it -> inside(
+                        form(String.valueOf(Objects.requireNonNull(it.data()).get("task")))))
                 .filter(it -> isRaw(it.line(), constants))
                 .forEach(it -> raw.add(it.path() + " = " + it.line())));
 
