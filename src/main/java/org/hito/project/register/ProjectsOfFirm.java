@@ -17,7 +17,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** On the page of an organisation stands in which projects it is a partner, and with whom; of those whose work the reader sees. */
+/** Lists an organisation's projects and their partners on its page, limited to those whose work the user may read. */
 @Component
 @Order(2)
 class ProjectsOfFirm implements AboutOrganisation {
