@@ -110,7 +110,9 @@ class DatabaseOutageIT {
         int logged = output.length();
 
         allowConnections(false);
-        for (String[] headers : List.of(session, token, browser)) {
+        String[] htmlOnly = {"Accept", "text/html"};
+        String[] textOnly = {"Accept", "text/plain"};
+        for (String[] headers : List.of(session, token, browser, htmlOnly, textOnly)) {
             for (String path : List.of("/actuator/health", "/actuator/health/readiness")) {
                 HttpResponse<String> health = get(port, path, headers);
                 assertThat(health.statusCode()).isEqualTo(503);
