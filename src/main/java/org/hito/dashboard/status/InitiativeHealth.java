@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import org.hito.dashboard.status.Health.Money;
@@ -20,6 +21,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
+import org.hito.organisation.funding.Contribution;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.engine.Decisions;
@@ -112,6 +114,9 @@ public class InitiativeHealth {
                     reasons.add(new Reason(level, text(alert), alert.url()));
                 }
             }
+            if (dimension == Dimension.FUNDING) {
+                reasons.addAll(overdueTotals(facts, alerts, readable, thresholds));
+            }
             reasons.sort(Health.WORST_FIRST);
             ratings.add(new Rating(dimension, worst, List.copyOf(reasons)));
         }
@@ -122,9 +127,31 @@ public class InitiativeHealth {
                 facts.funding().totals().stream().map(Money::of).toList());
     }
 
+    /** One reason per currency in place of the overdue pledges that the reader may not see. */
+    private List<Reason> overdueTotals(
+            StatusFacts facts, List<Alert> alerts, Set<Alert> readable, Thresholds thresholds) {
+        Level level = alerts.stream()
+                .filter(it -> it.signal() == Signal.PLEDGE_OVERDUE && !readable.contains(it))
+                .map(thresholds::rate)
+                .reduce(Level.ON_TRACK, Level::worse);
+        if (!level.needsAttention()) {
+            return List.of();
+        }
+        Map<String, BigDecimal> totals = facts.funding().overdue().stream()
+                .collect(toMap(Contribution::currency, Contribution::outstanding, BigDecimal::add, TreeMap::new));
+        String url = "/initiatives/" + facts.initiative().id() + "/funding";
+        return totals.entrySet().stream()
+                .map(it -> new Reason(level, text("OVERDUE_TOTAL", List.of(it.getValue(), it.getKey())), url))
+                .toList();
+    }
+
     private String text(Alert alert) {
-        Object[] arguments = alert.arguments().stream().map(this::format).toArray();
-        return messages.getMessage("health.reason." + alert.signal(), arguments, LocaleContextHolder.getLocale());
+        return text(alert.signal().name(), alert.arguments());
+    }
+
+    private String text(String reason, List<Object> values) {
+        Object[] arguments = values.stream().map(this::format).toArray();
+        return messages.getMessage("health.reason." + reason, arguments, LocaleContextHolder.getLocale());
     }
 
     private Object format(Object argument) {

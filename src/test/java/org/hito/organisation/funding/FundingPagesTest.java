@@ -12,15 +12,18 @@ import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.Answer;
+import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.AbstractMockHttpServletRequestBuilder;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import tools.jackson.databind.JsonNode;
 
 /** The pages of funding, without script: record, note with a file, be told what is wrong, withdraw. */
 @HitoTest
@@ -37,6 +40,9 @@ class FundingPagesTest {
 
     @Autowired
     Contributions contributions;
+
+    @Autowired
+    JdbcClient jdbc;
 
     private Stage stage;
 
@@ -101,6 +107,27 @@ class FundingPagesTest {
 
         assertThat(page(200, get(path("")))).doesNotContain("Alcaldía");
         assertThat(page(200, get("/contributions/" + made))).contains("Retirado");
+    }
+
+    @Test
+    void theCouncilGetsOverduePledgesAsATotal() {
+        page(302, record("Alcaldía", "1200"));
+        page(302, record("Gobernación", "300"));
+        jdbc.sql("UPDATE contribution SET due = '2001-01-01' WHERE initiative = ?")
+                .param(stage.initiative())
+                .update();
+        Api api = new Api(mvc, as);
+        UUID chair = scene.chair(stage);
+
+        JsonNode funding = api.get(chair, "/api" + path(""));
+        JsonNode status = api.get(chair, "/api/initiatives/" + stage.initiative() + "/status");
+
+        assertThat(funding.at("/overdue/COP").asInt()).isEqualTo(1500);
+        assertThat(status.at("/dimensions/3/reasons")).singleElement().satisfies(reason -> {
+            assertThat(reason.path("level").asString()).isEqualTo("OFF_TRACK");
+            assertThat(reason.path("text").asString()).contains("1.500 COP");
+        });
+        assertThat(status.toString()).doesNotContain("Alcaldía", "Gobernación");
     }
 
     private MockHttpServletRequestBuilder record(String contributor, String amount) {

@@ -1,10 +1,14 @@
 package org.hito.organisation.funding.web;
 
 import io.swagger.v3.oas.annotations.Operation;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.funding.Coverage;
+import org.hito.organisation.funding.CurrencyTotals;
 import org.hito.organisation.funding.Funding;
 import org.hito.organisation.funding.FundingOfInitiative;
 import org.hito.organisation.funding.ResourcePlan;
@@ -36,6 +40,7 @@ class FundingApi {
      * @param coverage in the currency of the plan, contributions to projects left out; null without a plan
      * @param sources promised, received and spent by currency and source, projects included
      * @param services what firms were to pay for services and paid, by currency; no part of the sums beside it
+     * @param overdue by currency, the outstanding part of the operating pledges whose due date has passed
      */
     record FundingJson(
             @Nullable ResourcePlan plan,
@@ -43,7 +48,8 @@ class FundingApi {
             List<Funding.BySource> sources,
             List<ContributionJson> contributions,
             List<ContributionJson> late,
-            List<ServiceIncome.Earned> services) {}
+            List<ServiceIncome.Earned> services,
+            Map<String, BigDecimal> overdue) {}
 
     @GetMapping("/api/initiatives/{id}/funding")
     @Operation(
@@ -58,6 +64,7 @@ class FundingApi {
                 it.sources(),
                 views.all(it.contributions()),
                 views.all(it.late()),
-                services.of(initiative));
+                services.of(initiative),
+                it.totals().stream().collect(Collectors.toMap(CurrencyTotals::currency, CurrencyTotals::overdue)));
     }
 }
