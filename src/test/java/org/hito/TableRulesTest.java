@@ -150,7 +150,10 @@ class TableRulesTest {
     }
 
     private static List<Module> owners(String table) {
-        return MODULES.stream().filter(module -> module.owns(table)).toList();
+        List<Module> byName = MODULES.stream()
+                .filter(module -> module.owned().contains(withoutSuffix(table)))
+                .toList();
+        return byName.isEmpty() ? MODULES.stream().filter(module -> module.owns(table)).toList() : byName;
     }
 
     private static Stream<String> names(Pattern pattern, String text) {

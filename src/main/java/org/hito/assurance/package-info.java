@@ -15,6 +15,7 @@
             "dashboard :: *",
             "document",
             "document :: *",
+            "finance :: *",
             "form",
             "form :: *",
             "identity",

@@ -11,6 +11,7 @@
             "council :: *",
             "document",
             "document :: *",
+            "finance :: *",
             "form",
             "form :: *",
             "identity",

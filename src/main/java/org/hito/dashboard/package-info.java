@@ -11,6 +11,7 @@
             "council :: *",
             "document",
             "document :: *",
+            "finance :: *",
             "firms",
             "firms :: *",
             "form",

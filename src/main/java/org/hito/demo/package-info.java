@@ -11,7 +11,7 @@
             "creation :: *",
             "document",
             "document :: *",
-            "spreadsheet :: *",
+            "finance :: *",
             "firms",
             "firms :: *",
             "form",
@@ -30,6 +30,7 @@
             "publication :: *",
             "results",
             "results :: *",
+            "spreadsheet :: *",
             "workflow",
             "workflow :: *"
         })

@@ -1,6 +1,5 @@
 /**
- * The register of organisations and their contacts. It records how they take part in initiatives and what they
- * contribute.
+ * The register of organisations and their contacts. It records how they take part in initiatives.
  */
 @ApplicationModule(
         allowedDependencies = {
@@ -20,8 +19,8 @@
             "workflow :: *"
         })
 @Tables(
-        owned = {"actor*", "contribution*", "enrolment", "organisation*", "resource_plan"},
-        published = {"actor_standing", "contribution_now"})
+        owned = {"actor*", "enrolment", "organisation*"},
+        published = {"actor_standing"})
 @ApiTag(ApiSubject.ORGANISATIONS)
 @NullMarked
 package org.hito.organisation;

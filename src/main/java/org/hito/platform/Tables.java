@@ -13,7 +13,7 @@ import java.lang.annotation.Target;
 @Target(ElementType.PACKAGE)
 public @interface Tables {
 
-    /** Table names. A trailing {@code *} matches any suffix, so a new table with the module's prefix needs no entry. */
+    /** Table names. A trailing {@code *} matches any suffix, so a new table with the module's prefix needs no entry. An exact name takes precedence. */
     String[] owned();
 
     /** Tables and views that other modules may read although their name does not end in {@code _view}. */

@@ -10,6 +10,7 @@
             "council :: *",
             "document",
             "document :: *",
+            "finance :: *",
             "form",
             "form :: *",
             "identity",

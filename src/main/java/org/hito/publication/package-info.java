@@ -8,6 +8,7 @@
             "command",
             "council",
             "council :: *",
+            "finance :: *",
             "form",
             "form :: *",
             "identity",

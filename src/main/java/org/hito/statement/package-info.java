@@ -6,6 +6,7 @@
             "audit :: *",
             "dashboard",
             "document",
+            "finance :: *",
             "firms :: *",
             "identity",
             "identity :: *",

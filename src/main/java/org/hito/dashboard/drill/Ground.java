@@ -7,9 +7,9 @@ import java.util.UUID;
 import org.hito.council.body.Body;
 import org.hito.council.body.Seat;
 import org.hito.council.round.Round;
+import org.hito.finance.contribution.Contribution;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.YearTold.OwnedAction;
-import org.hito.organisation.funding.Contribution;
 import org.hito.organisation.register.RegisteredActor;
 import org.hito.project.register.Project;
 

@@ -5,8 +5,8 @@ import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
-import org.hito.organisation.funding.Coverage;
-import org.hito.organisation.funding.CurrencyTotals;
+import org.hito.finance.totals.Coverage;
+import org.hito.finance.totals.CurrencyTotals;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,9 +2,9 @@ package org.hito.firms.reminder;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.finance.receivable.ChargeReminders;
 import org.hito.firms.question.Asked;
 import org.hito.firms.question.FirmQuestions;
-import org.hito.firms.service.ChargeReminders;
 import org.springframework.stereotype.Component;
 
 /** On the page of an amount due stands how often the firm was reminded of it. */

@@ -30,6 +30,8 @@ import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Summary;
 import org.hito.audit.record.Survivors;
 import org.hito.audit.record.TrailedRows;
+import org.hito.finance.receivable.ChargeChange;
+import org.hito.finance.receivable.ChargeList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;

@@ -1,6 +1,6 @@
 /**
  * Services that initiatives offer to firms, and their delivery. A free service of the same line is not given to a firm twice
- * within a window (Q38) unless the council allows it. A charged one leaves an amount due, which the firm pays in part or whole.
+ * within a window (Q38) unless the council allows it. A charged one leaves an amount due, which the finance module collects.
  */
 @NamedInterface("service")
 @NullMarked

@@ -2,6 +2,7 @@ package org.hito.organisation.merge;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.organisation.register.ContributionHistory;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.ServiceHistory;
 import org.hito.platform.PastMoment;
@@ -19,11 +20,13 @@ public class Duplicates {
     private final JdbcClient jdbc;
     private final Organisations organisations;
     private final ServiceHistory services;
+    private final ContributionHistory contributions;
 
-    Duplicates(JdbcClient jdbc, Organisations organisations, ServiceHistory services) {
+    Duplicates(JdbcClient jdbc, Organisations organisations, ServiceHistory services, ContributionHistory contributions) {
         this.jdbc = jdbc;
         this.organisations = organisations;
         this.services = services;
+        this.contributions = contributions;
     }
 
     /**
@@ -89,7 +92,7 @@ public class Duplicates {
                         ), weighed AS (
                           SELECT id, name, (tax_id IS NOT NULL)::int AS known,
                             (SELECT count(*) FROM actor a WHERE a.organisation = o.id)
-                            + (SELECT count(*) FROM contribution c WHERE c.organisation = o.id)
+                            + (SELECT count(*) FROM (%s) c WHERE c.organisation = o.id)
                             + (SELECT count(*) FROM (%s) d WHERE d.organisation = o.id)
                             + (SELECT count(*) FROM enrolment e WHERE e.organisation = o.id) AS records
                           FROM organisation o WHERE id IN (SELECT one FROM likest UNION SELECT other FROM likest)
@@ -101,7 +104,7 @@ public class Duplicates {
                           FROM likest l JOIN weighed a ON a.id = l.one JOIN weighed b ON b.id = l.other) AS ordered
                         ORDER BY likeness DESC, one_name COLLATE "es-x-icu", one, other
                         """
-                                .formatted(services.deliveriesQuery()))
+                                .formatted(contributions.contributionsQuery(), services.deliveriesQuery()))
                 .param("pairs", PAIRS)
                 .query(Pair.class)
                 .list();

@@ -1,6 +1,7 @@
 package org.hito.organisation.merge;
 
 import java.util.UUID;
+import org.hito.organisation.register.ContributionHistory;
 import org.hito.organisation.register.ServiceHistory;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -11,10 +12,12 @@ class KeptActors {
 
     private final JdbcClient jdbc;
     private final ServiceHistory services;
+    private final ContributionHistory contributions;
 
-    KeptActors(JdbcClient jdbc, ServiceHistory services) {
+    KeptActors(JdbcClient jdbc, ServiceHistory services, ContributionHistory contributions) {
         this.jdbc = jdbc;
         this.services = services;
+        this.contributions = contributions;
     }
 
     /** A commitment, money, a service that it was given or is to be given, or somebody who proposed it. */
@@ -23,12 +26,12 @@ class KeptActors {
                         """
                         SELECT EXISTS (SELECT 1 FROM actor_commitment c JOIN actor a ON a.id = c.actor
                             WHERE a.initiative = :initiative AND a.organisation = :organisation AND NOT c.dropped)
-                          OR EXISTS (SELECT 1 FROM contribution WHERE initiative = :initiative AND organisation = :organisation)
+                          OR EXISTS (SELECT 1 FROM (%s) c WHERE initiative = :initiative AND organisation = :organisation)
                           OR EXISTS (SELECT 1 FROM (%s) d WHERE initiative = :initiative AND organisation = :organisation)
                           OR EXISTS (SELECT 1 FROM (%s) r WHERE initiative = :initiative AND organisation = :organisation)
                           OR EXISTS (SELECT 1 FROM enrolment WHERE initiative = :initiative AND organisation = :organisation AND proposed)
                         """
-                                .formatted(services.deliveriesQuery(), services.requestsQuery()))
+                                .formatted(contributions.contributionsQuery(), services.deliveriesQuery(), services.requestsQuery()))
                 .param("initiative", initiative)
                 .param("organisation", organisation)
                 .query(Boolean.class)

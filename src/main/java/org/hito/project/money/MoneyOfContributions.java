@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.organisation.funding.Contribution;
-import org.hito.organisation.funding.Contributions;
-import org.hito.organisation.funding.FundedProjects;
-import org.hito.organisation.funding.Movement;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.Contributions;
+import org.hito.finance.contribution.FundedProjects;
+import org.hito.finance.ledger.Movement;
+import org.hito.finance.ledger.Spending;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
@@ -116,7 +117,7 @@ class MoneyOfContributions implements FundedProjects {
     @Override
     public void spend(Contribution of, Movement expense) {
         if (counts(of)) {
-            money.spend(locked(of), Spending.of(of, expense));
+            money.spend(locked(of), new Spending(expense.id(), Objects.requireNonNull(of.project()), expense.amount(), expense.day(), expense.concept(), expense.payee(), expense.contractNumber(), expense.invoiceNumber(), expense.budgetLine(), null, of.id(), expense.evidence(), Objects.requireNonNull(expense.recordedBy()), expense.recordedAt()));
         }
     }
 

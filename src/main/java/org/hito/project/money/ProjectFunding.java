@@ -4,12 +4,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.organisation.funding.ContributionSource;
-import org.hito.organisation.funding.Contributions;
-import org.hito.organisation.funding.InKind;
-import org.hito.organisation.funding.Measure;
-import org.hito.organisation.funding.Promise;
-import org.hito.organisation.funding.Valuation;
+import org.hito.finance.contribution.ContributionSource;
+import org.hito.finance.contribution.Contributions;
+import org.hito.finance.contribution.InKind;
+import org.hito.finance.contribution.Measure;
+import org.hito.finance.contribution.Promise;
+import org.hito.finance.contribution.Valuation;
+import org.hito.finance.ledger.Spendings;
 import org.hito.organisation.register.ActorFacts;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.ClusterActor;
@@ -25,7 +26,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class ProjectFunding {
 
     private static final String FORM = "formulate-project";
-    public static final String CURRENCY = "COP";
+    public static final String CURRENCY = Spendings.CURRENCY;
 
     private final ActorRegister register;
     private final Contributions contributions;

@@ -1,6 +1,8 @@
 package org.hito.project.money;
 
 import java.math.BigDecimal;
+import org.hito.finance.ledger.Spending;
+import org.hito.finance.ledger.Spendings;
 import org.hito.platform.Permission;
 import org.hito.project.register.Project;
 import org.springframework.stereotype.Component;

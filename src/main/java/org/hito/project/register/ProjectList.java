@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.finance.ledger.Spendings;
 import org.hito.initiative.InitiativeChoice;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.platform.Cursor;
@@ -39,10 +40,10 @@ public class ProjectList {
             SELECT p.*, i.name AS initiative_name, %s AS stage,
               (SELECT coalesce(sum(amount), 0) FROM project_part b WHERE b.project = p.id) AS total,
               (SELECT coalesce(sum(amount), 0) FROM project_part b WHERE b.project = p.id AND b.released_at IS NOT NULL) AS released,
-              (SELECT coalesce(sum(amount), 0) FROM project_spending s WHERE s.project = p.id) AS spent
+              %s AS spent
             FROM project p JOIN initiative_view i ON i.id = p.initiative
             """
-                    .formatted(STAGE);
+                    .formatted(STAGE, Spendings.totalQuery("p.id"));
 
     private static final String NEWEST = " ORDER BY p.proposed_at DESC, p.id DESC";
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.dhatim.fastexcel.Workbook;
+import org.hito.finance.statement.StatementScope;
 import org.hito.identity.community.Logos;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
@@ -19,7 +20,6 @@ import org.hito.platform.web.XlsxSheet;
 import org.hito.statement.export.StatementLayout.Content;
 import org.hito.statement.export.StatementTable.Column;
 import org.hito.statement.funder.FunderStatement;
-import org.hito.statement.funder.StatementScope;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 

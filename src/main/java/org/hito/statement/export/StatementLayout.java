@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.record.KnownDifferences;
+import org.hito.finance.statement.StatementScope;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
 import org.hito.statement.funder.FunderStatement;
 import org.hito.statement.funder.FunderStatement.Funder;
 import org.hito.statement.funder.FunderStatement.Outcome;
-import org.hito.statement.funder.StatementScope;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -11,16 +11,16 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.hito.finance.statement.Account;
+import org.hito.finance.statement.Line;
+import org.hito.finance.statement.LineKind;
+import org.hito.finance.statement.Total;
 import org.hito.statement.export.StatementTable.Cell;
 import org.hito.statement.export.StatementTable.Link;
 import org.hito.statement.export.StatementText.TableBuilder;
 import org.hito.statement.funder.FunderStatement;
-import org.hito.statement.funder.FunderStatement.Account;
 import org.hito.statement.funder.FunderStatement.FundedProject;
-import org.hito.statement.funder.FunderStatement.Line;
-import org.hito.statement.funder.FunderStatement.LineKind;
 import org.hito.statement.funder.FunderStatement.Outcome;
-import org.hito.statement.funder.FunderStatement.Total;
 
 /** The tables of one statement, from pledges to results. Contributions are numbered, and their lines refer to that number. */
 final class StatementSections {

@@ -5,7 +5,8 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
-import org.hito.organisation.funding.InKind;
+import org.hito.finance.statement.Account;
+import org.hito.finance.statement.Total;
 import org.hito.project.register.Gate;
 import org.hito.results.indicator.IndicatorSubject;
 import org.jspecify.annotations.Nullable;
@@ -33,74 +34,6 @@ public record FunderStatement(
 
     @Schema(name = "StatementFunder")
     public record Funder(UUID id, String name, @Nullable String taxId) {}
-
-    /** The sums of the {@link Account} fields of the same names. */
-    @Schema(name = "StatementTotal")
-    public record Total(
-            String currency,
-            BigDecimal pledged,
-            BigDecimal outstanding,
-            BigDecimal openingBalance,
-            BigDecimal received,
-            BigDecimal spent,
-            BigDecimal spentByProjects,
-            BigDecimal balance) {}
-
-    /**
-     * One contribution in the period.
-     *
-     * @param inKind null for cash
-     * @param outstanding pledged but not received by the end of the period
-     * @param balance openingBalance + received - spent - spentByProjects
-     */
-    @Schema(name = "StatementContribution")
-    public record Account(
-            UUID id,
-            UUID initiative,
-            @Nullable UUID project,
-            String purpose,
-            @Nullable InKind inKind,
-            LocalDate pledgedOn,
-            boolean signed,
-            @Nullable LocalDate validUntil,
-            List<String> evidence,
-            String currency,
-            BigDecimal pledged,
-            BigDecimal outstanding,
-            BigDecimal openingBalance,
-            BigDecimal received,
-            BigDecimal spent,
-            BigDecimal spentByProjects,
-            BigDecimal balance,
-            List<Line> lines) {}
-
-    public enum LineKind {
-        RECEIPT,
-        EXPENSE,
-        PROJECT_SHARE
-    }
-
-    /**
-     * A change of a contribution's balance.
-     *
-     * @param day for a share, it can be later than the day of its expense
-     * @param amount the funder's part of the entry; negative where a share is reversed
-     */
-    @Schema(name = "StatementLine")
-    public record Line(LineKind kind, LocalDate day, BigDecimal amount, Entry entry) {}
-
-    /** A receipt or an expense as it was recorded, with its whole amount. */
-    @Schema(name = "StatementEntry")
-    public record Entry(
-            UUID id,
-            LocalDate day,
-            BigDecimal amount,
-            String concept,
-            @Nullable String payee,
-            @Nullable String contractNumber,
-            @Nullable String invoiceNumber,
-            @Nullable String budgetLine,
-            List<String> evidence) {}
 
     /**
      * Amounts are in pesos.

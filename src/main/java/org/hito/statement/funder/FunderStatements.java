@@ -9,6 +9,12 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.finance.allocation.AvailableCashRule;
+import org.hito.finance.statement.Account;
+import org.hito.finance.statement.Ledger;
+import org.hito.finance.statement.Ledger.Pledge;
+import org.hito.finance.statement.LedgerQueries;
+import org.hito.finance.statement.StatementScope;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.BadInput;
@@ -17,12 +23,9 @@ import org.hito.platform.NotFound;
 import org.hito.platform.web.Moments;
 import org.hito.project.register.Project;
 import org.hito.project.register.Projects;
-import org.hito.statement.allocation.AvailableCashRule;
-import org.hito.statement.funder.FunderStatement.Account;
 import org.hito.statement.funder.FunderStatement.FundedProject;
 import org.hito.statement.funder.FunderStatement.Funder;
 import org.hito.statement.funder.FunderStatement.Release;
-import org.hito.statement.funder.Ledger.Pledge;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -39,6 +42,7 @@ public class FunderStatements {
     private final InitiativeAccess access;
     private final Projects projects;
     private final Moments moments;
+    private final StatementSources sources;
 
     FunderStatements(
             Funders funders,
@@ -46,13 +50,14 @@ public class FunderStatements {
             InitiativeOutcomes outcomes,
             InitiativeAccess access,
             Projects projects,
-            Moments moments) {
+            Moments moments, StatementSources sources) {
         this.funders = funders;
         this.queries = queries;
         this.outcomes = outcomes;
         this.access = access;
         this.projects = projects;
         this.moments = moments;
+        this.sources = sources;
     }
 
     public FunderStatement of(String organisation, StatementScope scope) {
@@ -71,7 +76,7 @@ public class FunderStatements {
                 accounts,
                 fundedProjects(ids(accounts, Account::project), ledger, scope),
                 outcomes.of(ids(accounts, Account::initiative), scope),
-                queries.documents(accounts.stream().flatMap(FunderStatements::evidence)));
+                sources.documents(accounts.stream().flatMap(FunderStatements::evidence)));
     }
 
     private void validate(StatementScope scope) {
@@ -101,7 +106,7 @@ public class FunderStatements {
         if (ids.isEmpty()) {
             return List.of();
         }
-        Map<UUID, List<Release>> releases = queries.releases(ids);
+        Map<UUID, List<Release>> releases = sources.releases(ids);
         return projects.all(ids).stream()
                 .sorted(Comparator.comparing(Project::proposedAt))
                 .map(project -> new FundedProject(

@@ -6,9 +6,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.hito.assurance.proof.Excerpt;
 import org.hito.assurance.proof.Proofs;
+import org.hito.finance.statement.Account;
+import org.hito.finance.statement.StatementScope;
 import org.hito.statement.export.StatementFiles;
 import org.hito.statement.funder.FunderStatement;
-import org.hito.statement.funder.StatementScope;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -42,7 +43,7 @@ public class StatementProofs {
                         "statement.pdf",
                         files.pdf(statement, scope))),
                 statement.contributions().stream()
-                        .map(FunderStatement.Account::initiative)
+                        .map(Account::initiative)
                         .toList(),
                 disclosure::includes,
                 Disclosure.COMPARISONS,

@@ -1,5 +1,6 @@
 package org.hito.statement.web;
 
+import org.hito.finance.statement.StatementScope;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
@@ -8,7 +9,6 @@ import org.hito.statement.export.StatementLayout;
 import org.hito.statement.funder.FunderStatement;
 import org.hito.statement.funder.FunderStatements;
 import org.hito.statement.funder.Funders;
-import org.hito.statement.funder.StatementScope;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.HistoryEntry;
+import org.hito.finance.statement.Account;
+import org.hito.finance.statement.Entry;
+import org.hito.finance.statement.Line;
+import org.hito.finance.statement.LineKind;
 import org.hito.statement.funder.FunderStatement;
-import org.hito.statement.funder.FunderStatement.Account;
-import org.hito.statement.funder.FunderStatement.Entry;
-import org.hito.statement.funder.FunderStatement.Line;
-import org.hito.statement.funder.FunderStatement.LineKind;
 import org.junit.jupiter.api.Test;
 
 class DisclosureTest {

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.hito.creation.step.MoneyStands;
-import org.hito.organisation.funding.PhaseResources;
+import org.hito.finance.contribution.PhaseResources;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
 import org.hito.platform.Permission;

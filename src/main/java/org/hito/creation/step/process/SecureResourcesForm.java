@@ -3,8 +3,8 @@ package org.hito.creation.step.process;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
-import org.hito.organisation.funding.ContributionSource;
-import org.hito.organisation.funding.ContributionStatus;
+import org.hito.finance.contribution.ContributionSource;
+import org.hito.finance.contribution.ContributionStatus;
 import org.jspecify.annotations.Nullable;
 
 /** Resources in cash and in kind to run and last. */
@@ -31,7 +31,7 @@ public record SecureResourcesForm(
     record InKind(
             String contributor,
             ContributionSource source,
-            org.hito.organisation.funding.InKind kind,
+            org.hito.finance.contribution.InKind kind,
             BigDecimal estimatedValue,
             String description,
             ContributionStatus status,

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.creation.step.MoneyStands;
-import org.hito.organisation.funding.PhaseResources;
+import org.hito.finance.contribution.PhaseResources;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;

@@ -3,7 +3,7 @@ package org.hito.firms.service.web;
 import java.util.List;
 import java.util.UUID;
 import org.hito.command.Commands;
-import org.hito.firms.service.ChargeList;
+import org.hito.finance.receivable.ChargeList;
 import org.hito.firms.service.Charging;
 import org.hito.firms.service.ClusterService;
 import org.hito.firms.service.OnceInAWindow;

@@ -2,25 +2,18 @@ package org.hito.organisation.overview.web;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.initiative.Initiative;
-import org.hito.organisation.funding.Contribution;
-import org.hito.organisation.funding.ContributionList;
-import org.hito.organisation.funding.ContributionWords;
-import org.hito.organisation.funding.ProjectsFunded;
 import org.hito.organisation.register.AboutOrganisation.Figure;
 import org.hito.organisation.register.AboutOrganisation.Line;
 import org.hito.organisation.register.AboutOrganisation.Section;
 import org.hito.organisation.register.AboutOrganisation.Topic;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.Commitment;
+import org.hito.organisation.register.ContributionHistory;
 import org.hito.organisation.register.ServiceHistory;
-import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.platform.web.Amounts;
-import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -34,30 +27,18 @@ class GivenAndReceived {
     record Committed(Initiative initiative, Commitment commitment) {}
 
     private final ActorRegister register;
-    private final ContributionList contributions;
-    private final ProjectsFunded projects;
-    private final ContributionWords words;
+    private final ContributionHistory contributions;
     private final ServiceHistory services;
-    private final Amounts amounts;
-    private final Moments moments;
     private final MessageSource messages;
 
     GivenAndReceived(
             ActorRegister register,
-            ContributionList contributions,
-            ProjectsFunded projects,
-            ContributionWords words,
+            ContributionHistory contributions,
             ServiceHistory services,
-            Amounts amounts,
-            Moments moments,
             MessageSource messages) {
         this.register = register;
         this.contributions = contributions;
-        this.projects = projects;
-        this.words = words;
         this.services = services;
-        this.amounts = amounts;
-        this.moments = moments;
         this.messages = messages;
     }
 
@@ -71,9 +52,8 @@ class GivenAndReceived {
                 .toList();
     }
 
-    PageOf<Contribution> gave(UUID organisation, @Nullable String after) {
-        return contributions.page(
-                new ContributionList.Filter(null, null, organisation, null, null), after, PageLimit.DEFAULT);
+    PageOf<Line> gave(UUID organisation, @Nullable String after) {
+        return contributions.contributions(organisation, after);
     }
 
     PageOf<Line> got(UUID organisation, @Nullable String after) {
@@ -81,14 +61,14 @@ class GivenAndReceived {
     }
 
     /** The same for the page of the organisation. */
-    List<Section> sections(PageOf<Contribution> gave, PageOf<Line> got) {
+    List<Section> sections(PageOf<Line> gave, PageOf<Line> got) {
         return Stream.of(
                         section(Topic.GOT, "delivery.received", counted("delivery.got.number", got), got.items()),
                         section(
                                 Topic.GAVE,
                                 "delivery.given",
                                 counted("delivery.gave.number", gave),
-                                lines(gave.items())))
+                                gave.items()))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -102,20 +82,6 @@ class GivenAndReceived {
     private Figure counted(String words, PageOf<?> page) {
         int number = page.items().size();
         return new Figure(page.next() == null ? String.valueOf(number) : number + "+", text(words, number));
-    }
-
-    private List<Line> lines(List<Contribution> gave) {
-        Set<UUID> ended = projects.ended(gave);
-        return gave.stream().map(it -> line(it, ended.contains(it.id()))).toList();
-    }
-
-    private Line line(Contribution it, boolean ended) {
-        return new Line(
-                it.purpose(),
-                amounts.of(it.amount(), it.currency()) + " · " + words.state(it, ended),
-                null,
-                "/contributions/" + it.id(),
-                moments.date(it.promisedAt()));
     }
 
     private String text(String key, Object... args) {

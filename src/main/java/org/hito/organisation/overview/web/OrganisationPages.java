@@ -16,7 +16,6 @@ import org.hito.organisation.contact.Contacts;
 import org.hito.organisation.enrolment.Enrolment;
 import org.hito.organisation.enrolment.Enrolments;
 import org.hito.organisation.enrolment.web.EnrolmentViews;
-import org.hito.organisation.funding.Contribution;
 import org.hito.organisation.overview.Glances;
 import org.hito.organisation.register.AboutOrganisation.Line;
 import org.hito.organisation.register.AboutOrganisation.Topic;
@@ -118,7 +117,7 @@ class OrganisationPages {
         }
         model.addAttribute("organisation", organisation);
         List<Initiative> initiatives = organisations.initiatives(organisation);
-        PageOf<Contribution> given = givenAndReceived.gave(organisation.id(), gave);
+        PageOf<Line> given = givenAndReceived.gave(organisation.id(), gave);
         PageOf<Line> received = givenAndReceived.got(organisation.id(), got);
         model.addAttribute("glance", glances.of(organisation, givenAndReceived.sections(given, received)));
         model.addAttribute("funder", !given.items().isEmpty());

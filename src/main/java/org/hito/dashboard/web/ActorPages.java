@@ -1,0 +1,188 @@
+package org.hito.dashboard.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.ContributionList;
+import org.hito.finance.contribution.ContributionSource;
+import org.hito.finance.contribution.ContributionStatus;
+import org.hito.finance.contribution.InKind;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.initiative.InitiativeFrames;
+import org.hito.organisation.contact.NewsSubscribers;
+import org.hito.organisation.register.ActorKindsPolicy;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.ClusterActor;
+import org.hito.organisation.register.Commitment;
+import org.hito.organisation.register.KindGroup;
+import org.hito.organisation.register.RegisteredActor;
+import org.hito.organisation.register.Standing;
+import org.hito.platform.Ids;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
+import org.hito.platform.web.ListExport;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.ResponseBody;
+
+/** Who takes part in an initiative, by kind, with the check of kinds. */
+@Controller
+@ApiTag(ApiSubject.ORGANISATIONS)
+class ActorPages {
+
+    /** @param kind null for organisations whose kind nobody has told yet */
+    record Group(@Nullable KindGroup kind, List<RegisteredActor> actors) {
+
+        public long participants() {
+            return actors.stream().filter(RegisteredActor::takesPart).count();
+        }
+    }
+
+    /** The register as data. */
+    record Register(List<Item> items, Kinds kinds) {}
+
+    /** @param missing groups that the method asks for and nobody belongs to */
+    record Kinds(boolean complete, List<KindGroup> missing) {}
+
+    /**
+     * @param organisation its id in the register of the community
+     * @param reasons codes of the rules that speak against a firm, or of what is missing
+     */
+    record Item(
+            ClusterActor actor,
+            UUID organisation,
+            List<Commitment> commitments,
+            List<Given> contributions,
+            Standing standing,
+            List<String> reasons) {}
+
+    /** A contribution in short; {@code /api/contributions} tells all of it. */
+    @Schema(name = "ContributionGiven")
+    record Given(
+            UUID id,
+            String contributor,
+            ContributionSource source,
+            @Nullable InKind inKind,
+            BigDecimal amount,
+            String currency,
+            ContributionStatus status,
+            @Nullable LocalDate from,
+            @Nullable LocalDate until,
+            String purpose) {
+
+        static Given of(Contribution it) {
+            return new Given(
+                    it.id(),
+                    it.contributor(),
+                    it.source(),
+                    it.inKind(),
+                    it.amount(),
+                    it.currency(),
+                    it.status(),
+                    it.from(),
+                    it.until(),
+                    it.purpose());
+        }
+    }
+
+    private final ActorRegister register;
+    private final ContributionList contributions;
+    private final InitiativeAccess access;
+    private final InitiativeFrames frames;
+    private final NewsSubscribers subscribers;
+
+    ActorPages(
+            ActorRegister register,
+            ContributionList contributions,
+            InitiativeAccess access,
+            InitiativeFrames frames,
+            NewsSubscribers subscribers) {
+        this.register = register;
+        this.contributions = contributions;
+        this.access = access;
+        this.frames = frames;
+        this.subscribers = subscribers;
+    }
+
+    @GetMapping("/initiatives/{id}/actors")
+    String page(@PathVariable String id, Model model) {
+        Initiative initiative = access.visible(Ids.ofInitiative(id));
+        List<RegisteredActor> actors = register.of(initiative.id());
+        List<Group> groups = new ArrayList<>();
+        for (KindGroup kind : KindGroup.values()) {
+            groups.add(new Group(kind, of(actors, kind)));
+        }
+        groups.add(new Group(null, of(actors, null)));
+        ActorKindsPolicy.Verdict verdict = verdict(actors);
+        model.addAttribute("given", given(initiative));
+        model.addAttribute("shown", frames.of(initiative));
+        model.addAttribute(
+                "groups", groups.stream().filter(it -> !it.actors().isEmpty()).toList());
+        model.addAttribute(
+                "mayExportContacts", subscribers.permission(initiative).isGranted());
+        model.addAttribute("required", KindGroup.REQUIRED);
+        model.addAttribute("missing", verdict.missing());
+        model.addAttribute("reasons", verdict.reasons());
+        ListExport.offer(model, "actors", actors)
+                .column("name", it -> it.actor().name())
+                .column("kind", it -> it.actor().kind())
+                .column("chain-link", it -> it.actor().chainLink())
+                .column("municipality", it -> it.actor().municipality())
+                .column("status", it -> it.standing());
+        return "actor/actors";
+    }
+
+    @GetMapping("/api/initiatives/{id}/actors")
+    @ResponseBody
+    @Operation(summary = "List the organisations that take part in an initiative")
+    Register data(@PathVariable String id) {
+        Initiative initiative = access.visible(Ids.ofInitiative(id));
+        List<RegisteredActor> actors = register.of(initiative.id());
+        ActorKindsPolicy.Verdict verdict = verdict(actors);
+        Map<UUID, List<Given>> given = given(initiative);
+        boolean team = access.sight(initiative) == Sight.TEAM;
+        return new Register(
+                actors.stream()
+                        .map(it -> new Item(
+                                team ? it.actor() : it.actor().withoutContact(),
+                                it.organisation(),
+                                it.commitments(),
+                                given.getOrDefault(it.organisation(), List.of()),
+                                it.standing(),
+                                it.reasons()))
+                        .toList(),
+                new Kinds(verdict.met(), verdict.missing()));
+    }
+
+    /** Contributions that the reader may know of, by the organisation that gives them. */
+    private Map<UUID, List<Given>> given(Initiative initiative) {
+        return contributions.of(initiative).stream()
+                .collect(Collectors.groupingBy(
+                        Contribution::organisation, Collectors.mapping(Given::of, Collectors.toList())));
+    }
+
+    private static ActorKindsPolicy.Verdict verdict(List<RegisteredActor> actors) {
+        return ActorKindsPolicy.check(
+                actors.stream().map(RegisteredActor::actor).toList());
+    }
+
+    private static List<RegisteredActor> of(List<RegisteredActor> actors, @Nullable KindGroup kind) {
+        return actors.stream()
+                .filter(it -> Objects.equals(
+                        it.actor().kind() == null ? null : it.actor().kind().group(), kind))
+                .toList();
+    }
+}

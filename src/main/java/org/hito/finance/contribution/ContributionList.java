@@ -1,0 +1,101 @@
+package org.hito.finance.contribution;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Cursor;
+import org.hito.platform.NotFound;
+import org.hito.platform.PageOf;
+import org.hito.platform.past.Past;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * The contributions that the current user may read, newest first. Only the team and auditors do: a pledge with its due date and
+ * receipts shows who is in debt.
+ */
+@Component
+public class ContributionList implements SubjectLoader<Contribution> {
+
+    /** What is asked for; nulls leave a side open. Withdrawn ones are told only where they are asked for. */
+    public record Filter(
+            @Nullable UUID initiative,
+            @Nullable UUID project,
+            @Nullable UUID organisation,
+            @Nullable ContributionSource source,
+            @Nullable ContributionStatus status) {}
+
+    static final String NOT_FOUND = "problem.contribution-not-found";
+
+    private final ContributionTable table;
+    private final TeamAccess access;
+    private final ProjectsFunded projects;
+    private final Past past;
+
+    ContributionList(ContributionTable table, TeamAccess access, ProjectsFunded projects, Past past) {
+        this.table = table;
+        this.access = access;
+        this.projects = projects;
+        this.past = past;
+    }
+
+    /** The contribution, if the acting person is in the team of its initiative, or an auditor. */
+    public Contribution seen(UUID id) {
+        return past.there("contribution", id, () -> known(id));
+    }
+
+    private Contribution known(UUID id) {
+        Contribution contribution = table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
+        if (!access.readsConfidential(contribution.initiative())) {
+            throw new NotFound(NOT_FOUND);
+        }
+        return contribution;
+    }
+
+    /** Those of an initiative and its projects that were not withdrawn, by contributor. */
+    public List<Contribution> of(Initiative initiative) {
+        return access.readsConfidential(initiative) ? table.of(initiative.id()) : List.of();
+    }
+
+    public PageOf<Contribution> page(Filter filter, @Nullable String after, int limit) {
+        Cursor cursor = Cursor.parse(after, 2);
+        List<Contribution> rows = table.page(
+                new ContributionTable.Filter(
+                        filter.initiative(), filter.project(), filter.organisation(), filter.source(), filter.status()),
+                cursor == null ? null : cursor.instant(0),
+                cursor == null ? null : cursor.id(1),
+                limit + 1);
+        return PageOf.cut(rows, limit, it -> Cursor.of(it.promisedAt(), it.id()));
+    }
+
+    @Override
+    public Contribution find(Target target) {
+        return seen(target.id(NOT_FOUND));
+    }
+
+    /** The project is locked before the contribution, as everywhere else. */
+    @Override
+    public Contribution lock(Target target) {
+        Contribution contribution = find(target);
+        projects.lock(contribution.project());
+        return table.locked(contribution.id()).orElseThrow();
+    }
+
+    @Override
+    public String page(Contribution contribution) {
+        return "/contributions/" + contribution.id();
+    }
+
+    @Override
+    public String title(Contribution contribution) {
+        return contribution.contributor();
+    }
+
+    @Override
+    public UUID initiative(Contribution contribution) {
+        return contribution.initiative();
+    }
+}

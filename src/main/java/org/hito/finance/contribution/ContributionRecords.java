@@ -1,0 +1,298 @@
+package org.hito.finance.contribution;
+
+import static org.hito.audit.Comparison.AUTHOR;
+import static org.hito.audit.Comparison.Match.COPY;
+import static org.hito.audit.Comparison.Match.EACH;
+import static org.hito.audit.Comparison.Match.LAST;
+import static org.hito.audit.Comparison.STATUS;
+import static org.hito.audit.record.ReadRule.READERS;
+import static org.hito.audit.record.ReadRule.TEAM;
+import static org.hito.audit.record.RetentionClass.MONEY;
+
+import java.util.List;
+import java.util.Set;
+import org.hito.audit.Comparison;
+import org.hito.audit.Comparison.Rows;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.PublishedEvents;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
+import org.hito.audit.record.Survivors;
+import org.hito.audit.record.TrailedRows;
+import org.hito.finance.ledger.Movement;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Declares contributions: what was promised, received and spent. */
+@Component
+class ContributionRecords implements RecordDeclaration {
+
+    private static final String ID = "contribution";
+
+    private static final String RECEIPT = "receipt";
+    private static final String EXPENSE = "expense";
+    private static final String RECORDED = "recordedAt";
+    private static final List<String> GIVEN_IN_KIND = List.of("quantity", "unit", "valuation", "documents");
+
+    private static final String OF_PROJECT =
+            "SELECT 'initiative:' || initiative, '/contributions/' || id FROM contribution WHERE project = :id";
+    private static final String OF_ORGANISATION =
+            "SELECT '/contributions/' || id FROM contribution WHERE organisation = :id";
+
+    private final TrailedRows rows;
+    private final JdbcClient jdbc;
+    private final ContributionList contributions;
+
+    ContributionRecords(TrailedRows rows, JdbcClient jdbc, ContributionList contributions) {
+        this.rows = rows;
+        this.jdbc = jdbc;
+        this.contributions = contributions;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                RecordType.of("contribution", "contribution")
+                        .searchable(Searchable.of(
+                                        "expense",
+                                        "contribution_movement it JOIN contribution c ON c.id = it.contribution"
+                                                + " AND c.project IS NULL AND it.kind = 'SPENT' AND NOT it.undone",
+                                        "it.concept",
+                                        "/contributions/{c.id}")
+                                .matching(
+                                        "it.concept || ' ' || coalesce(it.payee, '') || ' ' || coalesce(it.contract_number, '') || ' ' || coalesce(it.invoice_number, '')")
+                                .inInitiative("c.initiative")
+                                .noting("it.payee")
+                                .dated("it.day"))
+                        .searchable(Searchable.of(
+                                        "contribution",
+                                        "contribution it JOIN organisation o ON o.id = it.organisation AND it.project IS NULL",
+                                        "it.purpose",
+                                        "/contributions/{it.id}")
+                                .matching("it.purpose", Searchable.ORGANISATION)
+                                .noting("o.name"))
+                        .parts("contribution_movement", "resource_plan")
+                        .readableBy(TEAM)
+                        .events(
+                                "actor.contribution-changed",
+                                "actor.contribution-dropped",
+                                "actor.contribution-receipt-refused",
+                                "actor.contribution-received",
+                                "actor.contribution-recorded",
+                                "actor.contribution-spending-refused",
+                                "actor.contribution-spent",
+                                "actor.contribution-withdrawn")
+                        .with(contributionEvents())
+                        .retainedAs(MONEY)
+                        .ownedBy("initiative")
+                        .referencesOrganisation("organisation")
+                        .page("/contributions/{id}")
+                        .listedOn("/initiatives/{id}/funding")
+                        .titledByNameOf("organisation", "organisation")
+                        .linkedBy("contribution", 70, contributions::seen)
+                        .files(
+                                PageFiles.of(
+                                        "/contributions/{id}",
+                                        """
+                                SELECT id, initiative, evidence AS files FROM contribution
+                                UNION ALL SELECT c.id, c.initiative, m.evidence
+                                  FROM contribution c JOIN contribution_movement m ON m.contribution = c.id AND NOT m.undone
+                                """))
+                        .shownOn(PageContent.initiative("/initiatives/{id}/funding", ID, RECEIPT, EXPENSE))
+                        .shownOn(PageContent.compared("/projects/{id}", OF_PROJECT, ID, RECEIPT, EXPENSE))
+                        .shownOn(PageContent.known("/actors/{id}", OF_ORGANISATION, ID, RECEIPT, EXPENSE))
+                        .shownOn(PageContent.known("/actors/{id}/contributions", OF_ORGANISATION, ID, RECEIPT, EXPENSE))
+                        .shownOn(PageContent.known(
+                                "/contributions/{id}",
+                                "SELECT '/actors/' || organisation FROM contribution WHERE id = :id",
+                                "organisation"))
+                        .shownOn(PageContent.known(
+                                "/initiatives/{id}/funding",
+                                "SELECT '/actors/' || organisation FROM contribution WHERE initiative = :id",
+                                "organisation"))
+                        .shownOn(PageContent.known(
+                                "/projects/{id}",
+                                "SELECT '/actors/' || organisation FROM contribution WHERE project = :id",
+                                "organisation"))
+                        .comparedBy(this::comparisons),
+                RecordType.withoutTable("resource-plan").readableBy(READERS).events("actor.resources-needed"));
+    }
+
+    private static PublishedEvents contributionEvents() {
+        return PublishedEvents.of("contribution", "/contributions/{contribution}", "contribution", "receipt", "expense")
+                .on("pledged", "actor.contribution-recorded")
+                .on("changed", "actor.contribution-changed")
+                .on("received", "actor.contribution-received")
+                .on("expense-recorded", "actor.contribution-spent")
+                .on("withdrawn", "actor.contribution-withdrawn", "actor.contribution-dropped")
+                .visibleToTeam();
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
+                                ID,
+                                Set.of("actor.contribution-recorded", "actor.contribution-changed"),
+                                List.of(ID),
+                                List.of(
+                                        "amount",
+                                        "currency",
+                                        "purpose",
+                                        "due",
+                                        "from",
+                                        "until",
+                                        "promisedAt",
+                                        "signed"),
+                                LAST,
+                                of(
+                                        """
+                                        SELECT id AS contribution, initiative, amount, currency, purpose, due, valid_from AS "from", until,
+                                          promised_at AS "promisedAt", signed
+                                        FROM contribution
+                                        """))
+                        .since("due", "from", "until", "promisedAt", "signed"),
+                new Comparison(
+                                ID,
+                                Set.of("actor.contribution-recorded", "actor.contribution-changed"),
+                                List.of(ID),
+                                List.of("organisation"),
+                                COPY,
+                                of("SELECT id AS contribution, initiative, organisation FROM contribution"),
+                                new Survivors(jdbc))
+                        .since("organisation"),
+                new Comparison(
+                        ID,
+                        Set.of(
+                                "actor.contribution-recorded",
+                                "actor.contribution-withdrawn",
+                                "actor.contribution-dropped"),
+                        List.of(ID),
+                        List.of(STATUS),
+                        COPY,
+                        of(
+                                """
+                                SELECT id AS contribution, initiative, CASE WHEN withdrawn_at IS NOT NULL THEN 'WITHDRAWN' END AS status
+                                FROM contribution
+                                """),
+                        (event, value) -> event.endsWith("-recorded") ? null : "WITHDRAWN"),
+                new Comparison(
+                                ID,
+                                Set.of("actor.contribution-withdrawn", "actor.contribution-dropped"),
+                                List.of(ID),
+                                List.of(ContributionTrail.WITHDRAWN_AT),
+                                COPY,
+                                of(
+                                        """
+                                        SELECT id AS contribution, initiative, withdrawn_at AS "withdrawnAt" FROM contribution WHERE withdrawn_at IS NOT NULL
+                                        """))
+                        .since(ContributionTrail.WITHDRAWN_AT),
+                // also what a form says of having received it, without an entry of its own
+                new Comparison(
+                                ID,
+                                Set.of(
+                                        "actor.contribution-recorded",
+                                        "actor.contribution-changed",
+                                        "actor.contribution-received",
+                                        "actor.contribution-spent"),
+                                List.of(ID),
+                                List.of("received", "project"),
+                                LAST,
+                                of(
+                                        """
+                                        SELECT c.id AS contribution, c.initiative, c.project,
+                                          (SELECT coalesce(sum(m.amount), 0) FROM contribution_movement m
+                                           WHERE m.contribution = c.id AND m.kind = 'RECEIVED' AND NOT m.undone) AS received
+                                        FROM contribution c
+                                        """))
+                        .since("received", "project"),
+                new Comparison(
+                                ID,
+                                Set.of("actor.contribution-recorded", "actor.contribution-changed"),
+                                List.of(ID),
+                                List.of("contributionSource", "inKind", "receivedAs", "receivedBy"),
+                                COPY,
+                                of(
+                                        """
+                                        SELECT c.id AS contribution, c.initiative, c.source AS "contributionSource", c.in_kind AS "inKind",
+                                          coalesce(told.movements, '[]') AS "receivedAs:json", coalesce(told.people, '[]') AS "receivedBy:json"
+                                        FROM contribution c CROSS JOIN LATERAL (
+                                          SELECT jsonb_agg(jsonb_strip_nulls(jsonb_build_object('day', m.day, 'concept', m.concept, 'payee', m.payee))
+                                              ORDER BY m.day, m.recorded_at, m.id) AS movements,
+                                            jsonb_agg(coalesce(m.recorded_by::text, '') ORDER BY m.day, m.recorded_at, m.id) AS people
+                                          FROM contribution_movement m
+                                          WHERE m.contribution = c.id AND NOT m.undone AND m.told_by NOT IN ('%s', '%s')) told
+                                        """
+                                                .formatted(
+                                                        MoveContribution.form(Movement.Kind.RECEIVED),
+                                                        MoveContribution.form(Movement.Kind.SPENT))))
+                        .since("contributionSource", "inKind", "receivedAs", "receivedBy"),
+                new Comparison(
+                                ID,
+                                Set.of("actor.contribution-recorded", "actor.contribution-changed"),
+                                List.of(ID),
+                                GIVEN_IN_KIND,
+                                COPY,
+                                of(
+                                        """
+                                        SELECT id AS contribution, initiative, quantity, unit, valuation, to_jsonb(evidence)::text AS "documents:json"
+                                        FROM contribution
+                                        """))
+                        .since(GIVEN_IN_KIND.toArray(String[]::new)),
+                new Comparison(
+                                "needs",
+                                Set.of("actor.resources-needed"),
+                                List.of(),
+                                List.of("amount", "currency", "years", "toldAt"),
+                                LAST,
+                                rows.of(
+                                        "/initiatives/{id}/funding",
+                                        "initiative",
+                                        "SELECT initiative, yearly_budget AS amount, currency, years, told_at AS \"toldAt\" FROM resource_plan"))
+                        .since("amount", "currency", "years", "toldAt"),
+                new Comparison(
+                                RECEIPT,
+                                Set.of("actor.contribution-received"),
+                                List.of(ID),
+                                List.of("moved", "day", "concept", "payee", "documents", RECORDED, AUTHOR),
+                                EACH,
+                                movements(Movement.Kind.RECEIVED))
+                        .since("documents", RECORDED),
+                new Comparison(
+                                EXPENSE,
+                                Set.of("actor.contribution-spent"),
+                                List.of(ID),
+                                List.of(
+                                        "moved",
+                                        "day",
+                                        "concept",
+                                        "payee",
+                                        "documents",
+                                        RECORDED,
+                                        AUTHOR,
+                                        "contractNumber",
+                                        "invoiceNumber",
+                                        "budgetLine"),
+                                EACH,
+                                movements(Movement.Kind.SPENT))
+                        .since("payee", "documents", RECORDED, "contractNumber", "invoiceNumber", "budgetLine"));
+    }
+
+    /** What a form about the contribution itself says of having received it has no entry of its own. */
+    private Rows movements(Movement.Kind kind) {
+        return of(
+                """
+                SELECT m.contribution, c.initiative, m.amount AS moved, m.day, m.concept, m.payee, m.recorded_at AS "recordedAt", m.recorded_by AS actor,
+                  m.contract_number AS "contractNumber", m.invoice_number AS "invoiceNumber", m.budget_line AS "budgetLine",
+                  to_jsonb(m.evidence)::text AS "documents:json"
+                FROM contribution_movement m JOIN contribution c ON c.id = m.contribution
+                WHERE m.kind = '%s' AND m.told_by = '%s' AND NOT m.undone ORDER BY m.recorded_at, m.id
+                """
+                        .formatted(kind, MoveContribution.form(kind)));
+    }
+
+    private Rows of(String query) {
+        return rows.of("/contributions/{id}", ID, query);
+    }
+}

@@ -1,0 +1,181 @@
+package org.hito.finance.contribution;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Rows of contributions; how far each has come is read from its movements. */
+@Component
+class ContributionTable {
+
+    private static final Rows<Contribution> ROW = Rows.of(Contribution.class);
+
+    private static final String SELECT =
+            """
+            SELECT *, valid_from AS "from", quantity AS measure_quantity, unit AS measure_unit, valuation AS measure_valuation
+            FROM contribution_now
+            """;
+
+    /** What is looked for; nulls leave a side open. */
+    record Filter(
+            @Nullable UUID initiative,
+            @Nullable UUID project,
+            @Nullable UUID organisation,
+            @Nullable ContributionSource source,
+            @Nullable ContributionStatus status) {}
+
+    private final JdbcClient jdbc;
+    private final InitiativeAccess access;
+
+    ContributionTable(JdbcClient jdbc, InitiativeAccess access) {
+        this.access = access;
+        this.jdbc = jdbc;
+    }
+
+    Optional<Contribution> find(UUID id) {
+        return ReadOnce.read(
+                new One(id),
+                () -> jdbc.sql(SELECT + " WHERE id = ?").param(id).query(ROW).optional());
+    }
+
+    private record One(UUID id) {}
+
+    /** Lets movements of the same contribution come one after another. */
+    Optional<Contribution> locked(UUID id) {
+        jdbc.sql("SELECT id FROM contribution WHERE id = ? FOR UPDATE")
+                .param(id)
+                .query(UUID.class)
+                .optional();
+        return find(id);
+    }
+
+    /** Those of an initiative that still stand, its projects included, by contributor. */
+    List<Contribution> of(UUID initiative) {
+        return standing("initiative = ?", initiative);
+    }
+
+    List<Contribution> ofAll(Collection<UUID> initiatives) {
+        return standing("initiative = ANY (CAST((SELECT ?) AS uuid[]))", (Object) initiatives.toArray(UUID[]::new));
+    }
+
+    List<Contribution> ofProject(UUID project) {
+        return ReadOnce.read(new OfProject(project), () -> standing("project = ?", project));
+    }
+
+    private record OfProject(UUID id) {}
+
+    List<Contribution> ofOrganisation(UUID organisation) {
+        return standing("organisation = ?", organisation);
+    }
+
+    /** Those that a form told and that still stand. */
+    List<Contribution> toldBy(UUID initiative, @Nullable UUID project, String form) {
+        return standing(
+                "initiative = ? AND project IS NOT DISTINCT FROM ?::uuid AND told_by = ?", initiative, project, form);
+    }
+
+    private List<Contribution> standing(String which, @Nullable Object... params) {
+        return jdbc.sql(SELECT + " WHERE withdrawn_at IS NULL AND " + which
+                        + " ORDER BY lower(contributor COLLATE \"es-x-icu\"), promised_at, id")
+                .params(Arrays.asList(params))
+                .query(ROW)
+                .list();
+    }
+
+    /** Of initiatives that the current user works in or audits, the newest first, a page and one row more; withdrawn ones only where they are asked for. */
+    List<Contribution> page(Filter filter, @Nullable Instant before, @Nullable UUID beforeId, int rows) {
+        String which = " WHERE (SELECT " + InitiativeAccess.SEEN + " FROM initiative_view i WHERE i.id = initiative)"
+                + (filter.initiative() == null ? "" : " AND initiative = :initiative")
+                + (filter.project() == null ? "" : " AND project = :project")
+                + (filter.organisation() == null ? "" : " AND organisation = :organisation")
+                + (filter.source() == null ? "" : " AND source = :source")
+                + (filter.status() == null ? " AND withdrawn_at IS NULL" : " AND status = :status")
+                + (before == null ? "" : " AND (promised_at, id) < (:before, :beforeId)")
+                + " ORDER BY promised_at DESC, id DESC LIMIT :rows";
+        // how far each has come is reckoned of those that are shown, unless it is what they are chosen by
+        var query = access.bindAtWork(jdbc.sql(
+                        filter.status() == null
+                                ? SELECT + " WHERE id IN (SELECT id FROM contribution" + which
+                                        + ") ORDER BY promised_at DESC, id DESC"
+                                : SELECT + which))
+                .param("initiative", filter.initiative())
+                .param("project", filter.project())
+                .param("organisation", filter.organisation())
+                .param("source", name(filter.source()))
+                .param("status", name(filter.status()))
+                .param("rows", rows);
+        if (before != null) {
+            query = query.param("before", Timestamp.from(before)).param("beforeId", beforeId);
+        }
+        return query.query(ROW).list();
+    }
+
+    void add(UUID id, UUID initiative, @Nullable UUID project, String form, Promise promise, Instant now) {
+        List<@Nullable Object> values = new ArrayList<>(List.of(id, initiative));
+        values.add(project);
+        values.addAll(facts(promise));
+        values.add(form);
+        values.add(Timestamp.from(now));
+        jdbc.sql(
+                        """
+                        INSERT INTO contribution (id, initiative, project, organisation, source, in_kind, quantity, unit, valuation, amount,
+                          currency, signed, due, valid_from, until, purpose, evidence, told_by, promised_at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                        """)
+                .params(values)
+                .update();
+    }
+
+    void change(UUID id, Promise promise) {
+        List<@Nullable Object> values = facts(promise);
+        values.add(id);
+        jdbc.sql(
+                        """
+                        UPDATE contribution SET organisation = ?, source = ?, in_kind = ?, quantity = ?, unit = ?, valuation = ?, amount = ?,
+                          currency = ?, signed = ?, due = ?, valid_from = ?, until = ?, purpose = ?, evidence = ? WHERE id = ?
+                        """)
+                .params(values)
+                .update();
+    }
+
+    void withdraw(UUID id, Instant now) {
+        jdbc.sql("UPDATE contribution SET withdrawn_at = ? WHERE id = ?")
+                .params(Timestamp.from(now), id)
+                .update();
+    }
+
+    private static List<@Nullable Object> facts(Promise it) {
+        Measure measure = it.measure();
+        List<@Nullable Object> facts = new ArrayList<>();
+        facts.add(it.organisation());
+        facts.add(it.source().name());
+        facts.add(name(it.inKind()));
+        facts.add(measure == null ? null : measure.quantity());
+        facts.add(measure == null ? null : measure.unit());
+        facts.add(measure == null ? null : measure.valuation().name());
+        facts.add(it.amount());
+        facts.add(it.currency());
+        facts.add(it.signed());
+        facts.add(it.due());
+        facts.add(it.from());
+        facts.add(it.until());
+        facts.add(it.purpose());
+        facts.add(it.evidence().toArray(String[]::new));
+        return facts;
+    }
+
+    private static @Nullable String name(@Nullable Enum<?> constant) {
+        return constant == null ? null : constant.name();
+    }
+}

@@ -1,0 +1,135 @@
+package org.hito.finance.contribution;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.finance.ledger.Movement;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** What happens to contributions, in the history of their initiative. */
+@Component
+class ContributionTrail {
+
+    static final String WITHDRAWN_AT = "withdrawnAt";
+
+    private final Trail trail;
+
+    ContributionTrail(Trail trail) {
+        this.trail = trail;
+    }
+
+    /** @param received what the form that tells it says of having received it */
+    void promised(Contribution it, List<Movement> received) {
+        trail.record(told("actor.contribution-recorded", it, received));
+    }
+
+    void changed(Contribution before, Contribution after, List<Movement> received) {
+        trail.record(told("actor.contribution-changed", after, received)
+                .changed("promise", before.amount() + " " + due(before), after.amount() + " " + due(after)));
+    }
+
+    /** No longer named by the form that told it. */
+    void dropped(Contribution it, Instant at) {
+        trail.record(entry("actor.contribution-dropped", it).with(WITHDRAWN_AT, at.toString()));
+    }
+
+    void withdrawn(Contribution it, String grounds, Instant at) {
+        trail.record(entry("actor.contribution-withdrawn", it)
+                .with("grounds", grounds)
+                .with(WITHDRAWN_AT, at.toString()));
+    }
+
+    TrailEntry moved(Contribution it, Movement movement) {
+        TrailEntry entry = entry(
+                        movement.kind() == Movement.Kind.RECEIVED
+                                ? "actor.contribution-received"
+                                : "actor.contribution-spent",
+                        it)
+                .with(
+                        "received",
+                        movement.kind() == Movement.Kind.RECEIVED
+                                ? it.received().add(movement.amount())
+                                : it.received())
+                .with(
+                        movement.kind() == Movement.Kind.RECEIVED ? "receipt" : "expense",
+                        movement.id().toString())
+                .with("moved", movement.amount())
+                .with("day", movement.day().toString())
+                .with("concept", movement.concept())
+                .with("payee", movement.payee())
+                .with("documents", movement.evidence())
+                .with("recordedAt", movement.recordedAt().toString());
+        return movement.kind() == Movement.Kind.RECEIVED
+                ? entry
+                : entry.with("contractNumber", movement.contractNumber())
+                        .with("invoiceNumber", movement.invoiceNumber())
+                        .with("budgetLine", movement.budgetLine());
+    }
+
+    /** What was not received or spent of it. */
+    TrailEntry refused(Contribution it, Movement.Kind kind) {
+        return entry(
+                kind == Movement.Kind.RECEIVED
+                        ? "actor.contribution-receipt-refused"
+                        : "actor.contribution-spending-refused",
+                it);
+    }
+
+    void record(TrailEntry entry) {
+        trail.record(entry);
+    }
+
+    private static TrailEntry told(String event, Contribution it, List<Movement> received) {
+        Measure measure = it.measure();
+        return entry(event, it)
+                .with("contributionSource", it.source().name())
+                .with("inKind", it.inKind() == null ? null : it.inKind().name())
+                .with("quantity", measure == null ? null : measure.quantity())
+                .with("unit", measure == null ? null : measure.unit())
+                .with("valuation", measure == null ? null : measure.valuation().name())
+                .with("documents", it.evidence())
+                .with(
+                        "receivedAs",
+                        received.stream()
+                                .map(movement ->
+                                        Map.of("day", movement.day().toString(), "concept", movement.concept()))
+                                .toList())
+                .with(
+                        "receivedBy",
+                        received.stream()
+                                .map(movement -> Objects.toString(movement.recordedBy(), ""))
+                                .toList());
+    }
+
+    private static String due(Contribution it) {
+        return String.valueOf(it.due());
+    }
+
+    private static TrailEntry entry(String event, Contribution it) {
+        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
+                .with("contribution", it.id().toString())
+                .with("project", it.project() == null ? null : it.project().toString())
+                .with("name", it.contributor())
+                .with("organisation", it.organisation().toString())
+                .with("signed", it.signed())
+                .with("amount", it.amount())
+                .with("received", it.received())
+                .with("currency", it.currency())
+                .with("status", it.status().name())
+                .with("purpose", it.purpose())
+                .with("due", text(it.due()))
+                .with("from", text(it.from()))
+                .with("until", text(it.until()))
+                .with("promisedAt", it.promisedAt().toString());
+    }
+
+    private static @Nullable String text(@Nullable LocalDate day) {
+        return day == null ? null : day.toString();
+    }
+}

@@ -1,0 +1,45 @@
+package org.hito.finance.contribution;
+
+import java.math.BigDecimal;
+import java.util.UUID;
+import org.hito.initiative.SettledThings;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Says where a contribution stands, in the reader's language. */
+@Component("contributionWords")
+public class ContributionWords {
+
+    private final SettledThings settled;
+    private final MessageSource messages;
+
+    ContributionWords(SettledThings settled, MessageSource messages) {
+        this.settled = settled;
+        this.messages = messages;
+    }
+
+    /** @param ended whether its project or its initiative is over */
+    public String state(Contribution it, boolean ended) {
+        return ended && it.open()
+                ? undelivered(it.initiative(), it.id(), it.project(), it.received())
+                : text("ContributionStatus." + it.status());
+    }
+
+    /** Of one that did not come whole before its project or its initiative ended. */
+    public String undelivered(UUID initiative, UUID contribution, @Nullable UUID project, BigDecimal received) {
+        String after = settled.told(initiative, contribution);
+        if (after != null) {
+            return after;
+        }
+        if (received.signum() > 0) {
+            return text("funding.undelivered.partly");
+        }
+        return text(project == null ? "funding.undelivered.initiative" : "funding.undelivered");
+    }
+
+    private String text(String key) {
+        return messages.getMessage(key, null, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,196 @@
+package org.hito.finance.contribution;
+
+import java.math.BigDecimal;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiPredicate;
+import org.hito.finance.ledger.Movement;
+import org.hito.organisation.register.ActorKind;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.NotFound;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/**
+ * The contributions to initiatives and their projects, for use cases of other modules. Who may see and record them is told by
+ * {@link org.hito.initiative.TeamAccess}.
+ */
+@Component
+public class Contributions {
+
+    private final ContributionTable table;
+    private final MovementTable movements;
+    private final ContributionTrail trail;
+    private final CurrentActor currentActor;
+    private final CommunityCalendar calendar;
+    private final Clock clock;
+
+    Contributions(
+            ContributionTable table,
+            MovementTable movements,
+            ContributionTrail trail,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            Clock clock) {
+        this.table = table;
+        this.movements = movements;
+        this.trail = trail;
+        this.currentActor = currentActor;
+        this.calendar = calendar;
+        this.clock = clock;
+    }
+
+    public Contribution get(UUID id) {
+        return table.find(id).orElseThrow(() -> new NotFound("problem.contribution-not-found"));
+    }
+
+    /** Those of an initiative that still stand, its projects included, by contributor. */
+    public List<Contribution> of(UUID initiative) {
+        return table.of(initiative);
+    }
+
+    /** The same for several initiatives. */
+    public List<Contribution> ofAll(Collection<UUID> initiatives) {
+        return table.ofAll(initiatives);
+    }
+
+    public List<Contribution> ofProject(UUID project) {
+        return table.ofProject(project);
+    }
+
+    public List<Contribution> ofOrganisation(UUID organisation) {
+        return table.ofOrganisation(organisation);
+    }
+
+    /** A project needs a contribution of a firm, in cash or in kind (Q37). */
+    public boolean hasOneOfAFirm(UUID project) {
+        return table.ofProject(project).stream()
+                .anyMatch(it ->
+                        it.contributorKind() == ActorKind.FIRM && it.amount().signum() > 0);
+    }
+
+    /** What came in and what was spent of it, in its order. */
+    public List<Movement> movements(UUID contribution) {
+        return movements.of(contribution);
+    }
+
+    /**
+     * One more contribution.
+     *
+     * @param project null if it is for the initiative itself
+     * @param form that tells it
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Contribution promise(UUID initiative, @Nullable UUID project, String form, Promise promise) {
+        UUID id = UUID.randomUUID();
+        table.add(id, initiative, project, form, promise, now());
+        if (promise.received()) {
+            receive(id, form, promise.amount(), promise.purpose());
+        }
+        Contribution made = get(id);
+        trail.promised(made, movements.byForm(id));
+        return made;
+    }
+
+    /**
+     * The contributions that a form names, as they stand now; the same data again change nothing. What the form no longer names
+     * is dropped, unless something has been received or spent of it otherwise.
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void stand(UUID initiative, @Nullable UUID project, String form, Collection<Promise> told) {
+        List<Contribution> known = new ArrayList<>(table.toldBy(initiative, project, form));
+        List<Promise> rest = new ArrayList<>(told);
+        rest.removeIf(promise -> taken(known, promise, Promise::tells)
+                .map(it -> received(it, form, promise))
+                .isPresent());
+        rest.removeIf(promise -> taken(known, promise, Promise::corrects)
+                .map(it -> changed(it, form, promise))
+                .isPresent());
+        rest.forEach(promise -> promise(initiative, project, form, promise));
+        known.stream().filter(it -> movements.besides(it.id(), form) == 0).forEach(this::drop);
+    }
+
+    void drop(Contribution it) {
+        Instant now = now();
+        table.withdraw(it.id(), now);
+        trail.dropped(it, now);
+    }
+
+    private static Optional<Contribution> taken(
+            List<Contribution> known, Promise promise, BiPredicate<Promise, Contribution> same) {
+        Optional<Contribution> found =
+                known.stream().filter(it -> same.test(promise, it)).findFirst();
+        found.ifPresent(known::remove);
+        return found;
+    }
+
+    private Contribution changed(Contribution before, String form, Promise promise) {
+        table.change(before.id(), promise);
+        told(before, get(before.id()), form, promise);
+        Contribution after = get(before.id());
+        trail.changed(before, after, movements.byForm(before.id()));
+        return after;
+    }
+
+    /** Only how far it has come may differ, and no other entry would tell of it. */
+    private Contribution received(Contribution before, String form, Promise promise) {
+        if (!told(before, before, form, promise)) {
+            return before;
+        }
+        Contribution after = get(before.id());
+        trail.changed(before, after, movements.byForm(before.id()));
+        return after;
+    }
+
+    /** What the form says of having received it, unless people have recorded more than the form knows. True if it had said otherwise. */
+    private boolean told(Contribution before, Contribution now, String form, Promise promise) {
+        boolean same = promise.received() == (before.received().signum() > 0)
+                && before.amount().compareTo(now.amount()) == 0;
+        if (same || movements.besides(now.id(), form) > 0) {
+            return false;
+        }
+        movements.undo(now.id(), form);
+        if (promise.received()) {
+            receive(now.id(), form, now.amount(), now.purpose());
+        }
+        return true;
+    }
+
+    private void receive(UUID contribution, String form, BigDecimal amount, String concept) {
+        movements.add(new Movement(
+                UUID.randomUUID(),
+                contribution,
+                Movement.Kind.RECEIVED,
+                calendar.today(),
+                amount,
+                concept,
+                null,
+                null,
+                null,
+                null,
+                List.of(),
+                form,
+                currentActor.get().person(),
+                now()));
+    }
+
+    /** Records what came in or was spent; the caller holds the lock of the contribution. */
+    Contribution move(Contribution contribution, Movement movement, Map<String, String> evidence) {
+        movements.add(movement);
+        trail.record(trail.moved(contribution, movement).evidence(evidence));
+        return get(contribution.id());
+    }
+
+    private Instant now() {
+        return clock.instant();
+    }
+}

@@ -1,0 +1,17 @@
+package org.hito.finance.contribution;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What recording a receipt or an expense asks for. */
+public record MovementForm(
+        LocalDate day,
+        BigDecimal amount,
+        String concept,
+        @Nullable String payee,
+        @Nullable String contractNumber,
+        @Nullable String invoiceNumber,
+        @Nullable String budgetLine,
+        @Nullable List<String> evidence) {}

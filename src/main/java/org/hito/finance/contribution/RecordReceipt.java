@@ -1,0 +1,61 @@
+package org.hito.finance.contribution;
+
+import org.hito.command.CommandRoute;
+import org.hito.finance.ledger.Movement;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.springframework.core.annotation.Order;
+
+/** Records what was received of a contribution. Cash may exceed the pledge; a contribution in kind may not. */
+@Order(1)
+@CommandRoute(
+        name = "record-receipt",
+        summary = "Record a receipt of a contribution",
+        page = "/contributions/{id}/receipts",
+        operation = "contribution_receive",
+        notice = "funding.receipts.noted",
+        may = "receive")
+@CommandForm(title = "funding.receipts", lead = "funding.receipts.lead")
+public class RecordReceipt implements FormCommand<Contribution, Contribution> {
+
+    private final MoveContribution movements;
+    private final ProjectsFunded projects;
+    private final TeamAccess team;
+
+    RecordReceipt(MoveContribution movements, ProjectsFunded projects, TeamAccess team) {
+        this.movements = movements;
+        this.projects = projects;
+        this.team = team;
+    }
+
+    @Override
+    public Permission permission(Contribution contribution) {
+        return contribution.standing(team.memberPermission(contribution.initiative()));
+    }
+
+    @Override
+    public Permission precondition(Contribution contribution) {
+        return projects.moves(contribution.project())
+                .unless(
+                        !contribution.cash() && contribution.outstanding().signum() == 0,
+                        () -> BeyondContribution.promised(contribution));
+    }
+
+    @Override
+    public FormPrefill prefill(Contribution contribution) {
+        return movements.prefill(contribution, contribution.outstanding());
+    }
+
+    @Override
+    public Contribution execute(Contribution contribution, FormInput input) {
+        return movements.record(Movement.Kind.RECEIVED, contribution, input, receipt -> {
+            if (!contribution.cash() && receipt.amount().compareTo(contribution.outstanding()) > 0) {
+                throw BeyondContribution.promised(contribution);
+            }
+        });
+    }
+}

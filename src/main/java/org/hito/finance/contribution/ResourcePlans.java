@@ -1,0 +1,73 @@
+package org.hito.finance.contribution;
+
+import static java.util.stream.Collectors.toMap;
+
+import java.sql.Timestamp;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.platform.Rows;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** What each initiative needs to run and last; the newest telling counts, the earlier ones stay in the dossier. */
+@Component
+public class ResourcePlans {
+
+    private final JdbcClient jdbc;
+    private final Trail trail;
+    private final Clock clock;
+
+    ResourcePlans(JdbcClient jdbc, Trail trail, Clock clock) {
+        this.jdbc = jdbc;
+        this.trail = trail;
+        this.clock = clock;
+    }
+
+    public Optional<ResourcePlan> of(UUID initiative) {
+        return jdbc.sql("SELECT yearly_budget, currency, years FROM resource_plan WHERE initiative = ?")
+                .param(initiative)
+                .query(ResourcePlan.class)
+                .optional();
+    }
+
+    /** By initiative. An initiative without a plan is left out. */
+    public Map<UUID, ResourcePlan> ofAll(Collection<UUID> initiatives) {
+        Rows<ResourcePlan> plan = Rows.of(ResourcePlan.class);
+        return jdbc
+                .sql("SELECT initiative, yearly_budget, currency, years FROM resource_plan WHERE initiative = ANY (?)")
+                .param(initiatives.toArray(UUID[]::new))
+                .query((row, n) -> Map.entry(row.getObject("initiative", UUID.class), plan.mapRow(row, n)))
+                .list()
+                .stream()
+                .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** The same again changes nothing. */
+    void tell(UUID initiative, ResourcePlan plan) {
+        Instant now = clock.instant();
+        int told = jdbc.sql(
+                        """
+                        INSERT INTO resource_plan (initiative, yearly_budget, currency, years, told_at) VALUES (?, ?, ?, ?, ?)
+                        ON CONFLICT (initiative) DO UPDATE SET yearly_budget = excluded.yearly_budget, currency = excluded.currency,
+                          years = excluded.years, told_at = excluded.told_at
+                        WHERE (resource_plan.yearly_budget, resource_plan.currency, resource_plan.years)
+                          <> (excluded.yearly_budget, excluded.currency, excluded.years)
+                        """)
+                .params(initiative, plan.yearlyBudget(), plan.currency(), plan.years(), Timestamp.from(now))
+                .update();
+        if (told > 0) {
+            trail.record(TrailEntry.of(AuditStream.initiative(initiative), "actor.resources-needed")
+                    .with("amount", plan.yearlyBudget())
+                    .with("currency", plan.currency())
+                    .with("years", plan.years())
+                    .with("toldAt", now.toString()));
+        }
+    }
+}

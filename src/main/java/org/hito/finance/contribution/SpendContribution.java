@@ -1,0 +1,61 @@
+package org.hito.finance.contribution;
+
+import org.hito.command.CommandRoute;
+import org.hito.finance.ledger.Movement;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.springframework.core.annotation.Order;
+
+/** Records an expense from a contribution. No more can be spent than was received. */
+@Order(2)
+@CommandRoute(
+        name = "spend-contribution",
+        summary = "Record an expense from a contribution",
+        page = "/contributions/{id}/spendings",
+        operation = "contribution_spend",
+        notice = "funding.spendings.noted",
+        may = "spend")
+@CommandForm(title = "funding.spendings", lead = "funding.spendings.lead")
+public class SpendContribution implements FormCommand<Contribution, Contribution> {
+
+    private final MoveContribution movements;
+    private final ProjectsFunded projects;
+    private final TeamAccess team;
+
+    SpendContribution(MoveContribution movements, ProjectsFunded projects, TeamAccess team) {
+        this.movements = movements;
+        this.projects = projects;
+        this.team = team;
+    }
+
+    @Override
+    public Permission permission(Contribution contribution) {
+        return contribution.standing(team.memberPermission(contribution.initiative()));
+    }
+
+    @Override
+    public Permission precondition(Contribution contribution) {
+        Permission funded = projects.moves(contribution.project())
+                .unless(contribution.left().signum() == 0, () -> BeyondContribution.received(contribution));
+        return funded.isGranted() ? projects.spends(contribution) : funded;
+    }
+
+    @Override
+    public FormPrefill prefill(Contribution contribution) {
+        return movements.prefill(contribution, projects.free(contribution));
+    }
+
+    @Override
+    public Contribution execute(Contribution contribution, FormInput input) {
+        return movements.record(Movement.Kind.SPENT, contribution, input, expense -> {
+            if (expense.amount().compareTo(contribution.left()) > 0) {
+                throw BeyondContribution.received(contribution);
+            }
+            projects.spend(contribution, expense);
+        });
+    }
+}

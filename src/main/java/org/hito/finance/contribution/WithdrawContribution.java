@@ -1,0 +1,71 @@
+package org.hito.finance.contribution;
+
+import java.time.Clock;
+import java.time.Instant;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
+import org.hito.command.None;
+import org.hito.command.Redirect;
+import org.hito.command.SentGrounds;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.springframework.core.annotation.Order;
+
+/** Withdraws a pledge that will not be fulfilled. This is impossible once something has been received. */
+@Order(3)
+@CommandRoute(
+        name = "withdraw-contribution",
+        summary = "Withdraw a pledge, with reasons",
+        page = "/contributions/{id}/withdraw",
+        operation = "contribution_withdraw",
+        may = "withdraw",
+        notice = "funding.withdrawn")
+@Irreversible("confirm.withdraw-pledge")
+public class WithdrawContribution implements InputCommand<Contribution, SentGrounds, None> {
+
+    private final ContributionTable table;
+    private final ProjectsFunded projects;
+    private final TeamAccess access;
+    private final ContributionTrail trail;
+    private final Clock clock;
+
+    WithdrawContribution(
+            ContributionTable table, ProjectsFunded projects, TeamAccess access, ContributionTrail trail, Clock clock) {
+        this.table = table;
+        this.projects = projects;
+        this.access = access;
+        this.trail = trail;
+        this.clock = clock;
+    }
+
+    @Override
+    public Permission permission(Contribution contribution) {
+        return access.permission(contribution.initiative());
+    }
+
+    @Override
+    public Permission precondition(Contribution contribution) {
+        Permission open = contribution
+                .standing(Permission.granted())
+                .unless(contribution.received().signum() > 0, () -> new StateMoved("problem.contribution-received"));
+        return open.isGranted() ? projects.spares(contribution) : open;
+    }
+
+    @Override
+    public None execute(Contribution contribution, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        Instant now = clock.instant();
+        table.withdraw(contribution.id(), now);
+        trail.withdrawn(contribution, grounds, now);
+        return None.NONE;
+    }
+
+    @Override
+    public Redirect redirect(Contribution contribution, None result, Redirect standard) {
+        return standard.to("/initiatives/" + contribution.initiative() + "/funding");
+    }
+}

@@ -1,0 +1,66 @@
+package org.hito.finance.contribution.web;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.document.DocumentView;
+import org.hito.document.Documents;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.ProjectsFunded;
+import org.hito.finance.ledger.Movement;
+import org.hito.platform.web.ListExport;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+
+/** A contribution: what was promised, what came in and what it was spent on. */
+@Controller
+@RequestMapping("/contributions/{id}")
+class ContributionPages {
+
+    private final ContributionViews views;
+    private final ProjectsFunded projects;
+    private final Documents documents;
+
+    ContributionPages(ContributionViews views, ProjectsFunded projects, Documents documents) {
+        this.views = views;
+        this.projects = projects;
+        this.documents = documents;
+    }
+
+    @GetMapping
+    String contribution(@PathVariable String id, Model model) {
+        Contribution contribution = views.seen(id);
+        ContributionJson told = views.view(contribution);
+        List<String> files =
+                Stream.concat(told.evidence().stream(), contributionFiles(told)).toList();
+        Map<String, String> names = documents.views(contribution.initiative(), files).stream()
+                .collect(Collectors.toMap(it -> it.id().toString(), DocumentView::name));
+        model.addAttribute("told", told);
+        model.addAttribute("files", names);
+        model.addAttribute("stopped", projects.frozen(contribution).orElse(null));
+        ListExport.offer(
+                        model,
+                        "movements",
+                        Objects.requireNonNullElse(told.movements(), List.<ContributionJson.MovementJson>of()))
+                .column("date", it -> it.day())
+                .column("description", it -> it.concept())
+                .column("payee", it -> it.payee())
+                .column("received", it -> it.kind() == Movement.Kind.RECEIVED ? it.amount() : null)
+                .column("spent", it -> it.kind() == Movement.Kind.SPENT ? it.amount() : null)
+                .column("currency", it -> told.currency())
+                .column("contractNumber", it -> it.contractNumber())
+                .column("invoiceNumber", it -> it.invoiceNumber())
+                .column("budgetLine", it -> it.budgetLine());
+        return "actor/contribution";
+    }
+
+    private static Stream<String> contributionFiles(ContributionJson told) {
+        List<ContributionJson.MovementJson> movements = told.movements();
+        return movements == null ? Stream.empty() : movements.stream().flatMap(it -> it.evidence().stream());
+    }
+}

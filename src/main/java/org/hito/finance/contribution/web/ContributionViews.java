@@ -1,0 +1,143 @@
+package org.hito.finance.contribution.web;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.command.ApiView;
+import org.hito.command.Commands;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.ContributionList;
+import org.hito.finance.contribution.Contributions;
+import org.hito.finance.contribution.ProjectsFunded;
+import org.hito.finance.contribution.web.ContributionJson.MovementJson;
+import org.hito.finance.ledger.Movement;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.Settled;
+import org.hito.initiative.SettledThings;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Ids;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Contributions as pages and programs are told of them, names included. */
+@Component
+public class ContributionViews implements ApiView<Contribution, ContributionJson> {
+
+    private static final String NOT_FOUND = "problem.contribution-not-found";
+
+    private final ContributionList list;
+    private final Contributions contributions;
+    private final Initiatives initiatives;
+    private final ProjectsFunded projects;
+    private final SettledThings settled;
+    private final People people;
+    private final CommunityCalendar calendar;
+    private final Commands commands;
+
+    ContributionViews(
+            ContributionList list,
+            Contributions contributions,
+            Initiatives initiatives,
+            ProjectsFunded projects,
+            SettledThings settled,
+            People people,
+            CommunityCalendar calendar,
+            Commands commands) {
+        this.list = list;
+        this.contributions = contributions;
+        this.initiatives = initiatives;
+        this.projects = projects;
+        this.settled = settled;
+        this.people = people;
+        this.calendar = calendar;
+        this.commands = commands;
+    }
+
+    static UUID id(String id) {
+        return Ids.of(id, NOT_FOUND);
+    }
+
+    /** The contribution, if the acting person sees it. */
+    Contribution seen(String id) {
+        return list.seen(id(id));
+    }
+
+    @Override
+    public ContributionJson view(Contribution it) {
+        List<Movement> movements = contributions.movements(it.id());
+        Map<UUID, PersonView> recorders = people.all(movements.stream()
+                .map(Movement::recordedBy)
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet()));
+        return ContributionJson.of(
+                it,
+                initiatives.get(it.initiative()).name(),
+                it.project() == null ? null : projectNames(List.of(it)).get(it.project()),
+                projects.ended(List.of(it)).contains(it.id()),
+                calendar.today(),
+                settled(it),
+                leftOver(it),
+                movements.stream().map(moved -> json(moved, recorders)).toList(),
+                commands.may(it));
+    }
+
+    public List<ContributionJson> all(List<Contribution> all) {
+        Map<UUID, String> names =
+                initiatives.names(all.stream().map(Contribution::initiative).collect(Collectors.toSet()));
+        Map<UUID, String> projectNames = projectNames(all);
+        Set<UUID> ended = projects.ended(all);
+        return all.stream()
+                .map(it -> ContributionJson.of(
+                        it,
+                        names.getOrDefault(it.initiative(), ""),
+                        it.project() == null ? null : projectNames.get(it.project()),
+                        ended.contains(it.id()),
+                        calendar.today(),
+                        settled(it),
+                        leftOver(it),
+                        null,
+                        null))
+                .toList();
+    }
+
+    private @Nullable Settled settled(Contribution it) {
+        return settled.found(it.initiative(), it.id());
+    }
+
+    private @Nullable Settled leftOver(Contribution it) {
+        return settled.money(it.initiative(), it.id());
+    }
+
+    private Map<UUID, String> projectNames(Collection<Contribution> all) {
+        Map<UUID, String> names = new HashMap<>();
+        all.stream()
+                .filter(it -> it.project() != null)
+                .map(Contribution::initiative)
+                .distinct()
+                .forEach(it -> names.putAll(projects.of(it)));
+        return names;
+    }
+
+    private static MovementJson json(Movement it, Map<UUID, PersonView> recorders) {
+        PersonView recorder = it.recordedBy() == null ? null : recorders.get(it.recordedBy());
+        return new MovementJson(
+                it.id(),
+                it.kind(),
+                it.day(),
+                it.amount(),
+                it.concept(),
+                it.payee(),
+                it.contractNumber(),
+                it.invoiceNumber(),
+                it.budgetLine(),
+                it.evidence(),
+                recorder == null ? null : recorder.username());
+    }
+}

@@ -1,0 +1,32 @@
+package org.hito.finance.ledger;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Money of a project that was spent.
+ *
+ * @param payee null where nobody was paid
+ * @param purpose null where it was spent of a contribution, whose form does not ask it
+ * @param contribution that brought the money, or null
+ * @param evidence ids of documents of its initiative
+ */
+public record Spending(
+        UUID id,
+        UUID project,
+        BigDecimal amount,
+        LocalDate spentOn,
+        String concept,
+        @Nullable String payee,
+        @Nullable String contractNumber,
+        @Nullable String invoiceNumber,
+        @Nullable String budgetLine,
+        @Nullable String purpose,
+        @Nullable UUID contribution,
+        List<String> evidence,
+        UUID recordedBy,
+        Instant recordedAt) {}

@@ -1,0 +1,42 @@
+/**
+ * The money of initiatives: contributions, receipts and expenses, receivables, and the accounts of funders. Other modules ask this one
+ * for every figure. Projects decide how much their gates release.
+ */
+@ApplicationModule(
+        allowedDependencies = {
+            "audit",
+            "audit :: *",
+            "command",
+            "document",
+            "document :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "workflow",
+            "workflow :: *"
+        })
+@Tables(
+        owned = {
+            "contribution*",
+            "finance_*",
+            "project_spending",
+            "resource_plan",
+            "service_charge_change",
+            "service_charge_due",
+            "service_payment"
+        },
+        published = {"contribution_now", "project_spending", "service_charge_change", "service_payment"})
+@ApiTag(ApiSubject.FUNDING)
+@NullMarked
+package org.hito.finance;
+
+import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

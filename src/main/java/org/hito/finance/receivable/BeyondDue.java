@@ -1,0 +1,40 @@
+package org.hito.finance.receivable;
+
+import java.math.BigDecimal;
+import java.util.Map;
+import org.hito.platform.ProblemException;
+import org.springframework.http.HttpStatus;
+
+/** More was to be paid than a firm owes; what it owes is told. */
+public class BeyondDue extends ProblemException {
+
+    private final transient BigDecimal left;
+    private final String currency;
+
+    BeyondDue(Charge of) {
+        super("problem.beyond-due", of.left(), of.currency(), of.firm());
+        this.left = of.left();
+        this.currency = of.currency();
+    }
+
+    /** The amount was mistyped. */
+    @Override
+    public boolean refuses() {
+        return false;
+    }
+
+    @Override
+    public String type() {
+        return "beyond-due";
+    }
+
+    @Override
+    public HttpStatus status() {
+        return HttpStatus.CONFLICT;
+    }
+
+    @Override
+    public Map<String, Object> members() {
+        return Map.of("left", left, "currency", currency);
+    }
+}

@@ -1,0 +1,149 @@
+package org.hito.finance.receivable;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.finance.receivable.ServiceIncome.Earned;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Cursor;
+import org.hito.platform.NotFound;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.platform.past.Past;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** What firms owe and paid for services. Only the team and auditors read single charges; councils and advisers see totals. */
+@Component
+public class ChargeList implements ServiceIncome, SubjectLoader<Charge> {
+
+    /** All that is still to be paid. */
+    public static final Set<ChargeStatus> OPEN = Set.of(ChargeStatus.OVERDUE, ChargeStatus.DUE);
+
+    static final String NOT_FOUND = "problem.charge-not-found";
+
+    /**
+     * What is asked for; nulls leave a side open.
+     *
+     * @param statuses none for all
+     */
+    public record Filter(@Nullable UUID initiative, @Nullable UUID firm, Set<ChargeStatus> statuses) {}
+
+    private final ChargeTable table;
+    private final PaymentTable payments;
+    private final ChargeChangeTable changes;
+    private final TeamAccess access;
+    private final Past past;
+    private final ChargedServices deliveries;
+
+    ChargeList(ChargeTable table, PaymentTable payments, ChargeChangeTable changes, TeamAccess access, Past past, ChargedServices deliveries) {
+        this.table = table;
+        this.payments = payments;
+        this.changes = changes;
+        this.access = access;
+        this.past = past;
+        this.deliveries = deliveries;
+    }
+
+    public Charge get(UUID id) {
+        return past.there(deliveries.table(), id, () -> visible(table.find(id)));
+    }
+
+    private Charge visible(Optional<Charge> found) {
+        Charge charge = found.orElseThrow(() -> new NotFound(NOT_FOUND));
+        if (!access.readsConfidential(charge.initiative())) {
+            throw new NotFound(NOT_FOUND);
+        }
+        return charge;
+    }
+
+    /** For the firm that was asked about it, which has no account. */
+    public Charge asked(UUID id) {
+        return table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
+    }
+
+    /** For which service each is charged, for whoever has a task about it. */
+    public Map<UUID, String> services(Collection<UUID> ids) {
+        return table.services(ids);
+    }
+
+    /** In their order; for whoever sees the charge. */
+    public List<Payment> payments(Charge charge) {
+        return payments.of(charge.id());
+    }
+
+    /** What was decided about it, the last first; for whoever sees the charge. */
+    public List<ChargeChange> changes(Charge charge) {
+        return changes.of(charge.id());
+    }
+
+    /** What is to be paid first comes first, so that what is overdue longest leads. */
+    public PageOf<Charge> page(Filter filter, @Nullable String after, int limit) {
+        List<Charge> rows = table.page(seen(filter), Cursor.parse(after, 2), limit + 1);
+        return PageOf.cut(rows, limit, it -> Cursor.of(it.payBy(), it.id()));
+    }
+
+    /** All that is open in an initiative, for what happens to it whoever may see it. */
+    List<Charge> open(UUID initiative) {
+        return table.page(new ChargeTable.Filter(initiative, false, null, OPEN), null, PageLimit.MAX);
+    }
+
+    /** What they come to, by currency. */
+    public List<Earned> sums(Filter filter) {
+        return table.sums(seen(filter));
+    }
+
+    /** The totals of an initiative that the caller has already checked access to. */
+    @Override
+    public List<Earned> of(UUID initiative) {
+        return table.sums(new ChargeTable.Filter(initiative, false, null, Set.of()));
+    }
+
+    @Override
+    public Charge find(Target target) {
+        return get(target.id(NOT_FOUND));
+    }
+
+    @Override
+    public Charge lock(Target target) {
+        return visible(table.locked(target.id(NOT_FOUND)));
+    }
+
+    @Override
+    public String page(Charge charge) {
+        return "/charges/" + charge.id();
+    }
+
+    @Override
+    public String title(Charge charge) {
+        return charge.firm();
+    }
+
+    @Override
+    public UUID initiative(Charge charge) {
+        return charge.initiative();
+    }
+
+    /** Denied once the charge is paid in full. */
+    static Permission unpaid(Charge charge) {
+        return Permission.granted()
+                .unless(charge.settled(), () -> StateMoved.slip("problem.charge-paid", charge.firm()));
+    }
+
+    /** Denied once the charge is paid in full or written off. */
+    public static Permission expected(Charge charge) {
+        return unpaid(charge)
+                .unless(charge.writtenOff(), () -> StateMoved.slip("problem.charge-written-off", charge.firm()));
+    }
+
+    private static ChargeTable.Filter seen(Filter filter) {
+        return new ChargeTable.Filter(filter.initiative(), true, filter.firm(), filter.statuses());
+    }
+}

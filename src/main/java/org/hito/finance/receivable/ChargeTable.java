@@ -1,0 +1,159 @@
+package org.hito.finance.receivable;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Cursor;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Deliveries that are to be paid, with what was paid of them, as they stand today. */
+@Component
+class ChargeTable {
+
+    private static final Rows<Charge> ROW = Rows.of(Charge.class);
+    private static final Rows<ServiceIncome.Earned> SUM = Rows.of(ServiceIncome.Earned.class);
+
+    private static final String STATUS =
+            "CASE WHEN c.paid >= c.amount THEN 'PAID' WHEN c.written_off THEN 'WRITTEN_OFF' WHEN c.pay_by < :today THEN 'OVERDUE' ELSE 'DUE' END";
+
+    private static final String CHARGES =
+            """
+            (SELECT c.*, %s AS status
+             FROM (SELECT d.*, i.name AS initiative_name, o.name AS firm, p.paid FROM (%s) d
+                   CROSS JOIN LATERAL (SELECT coalesce(sum(amount), 0) AS paid FROM service_payment WHERE delivery = d.id) p
+                   JOIN initiative_view i ON i.id = d.initiative JOIN organisation_view o ON o.id = d.organisation) c) charge
+            """;
+
+    /**
+     * The same columns as far as filters and sums need them: nobody's name is read. How many are in which status the database can only guess;
+     * {@code OFFSET} has all of them joined at once before it is asked.
+     */
+    private static final String BRIEF =
+            """
+            (SELECT c.*, %s AS status
+             FROM (SELECT d.id, d.amount, d.currency, d.pay_by, d.written_off, coalesce(p.paid, 0) AS paid FROM (%s) d
+               LEFT JOIN (SELECT delivery, sum(amount) AS paid FROM service_payment GROUP BY delivery) p ON p.delivery = d.id
+               WHERE true%s OFFSET 0) c) charge
+            """;
+
+    /** Asked once of each initiative, and not of each charge. */
+    private static final String SEEN =
+            "%s AND d.initiative IN (%s OFFSET 0)".formatted(InitiativeAccess.SEES_ANY, InitiativeAccess.ALL_SEEN);
+
+    /**
+     * What is looked for.
+     *
+     * @param initiative null for all
+     * @param seen only in those whose charges the acting person may read
+     * @param firm null for all
+     * @param statuses none for all
+     */
+    record Filter(@Nullable UUID initiative, boolean seen, @Nullable UUID firm, Set<ChargeStatus> statuses) {}
+
+    private final JdbcClient jdbc;
+    private final InitiativeAccess access;
+    private final CommunityCalendar calendar;
+    private final ChargedServices deliveries;
+
+    ChargeTable(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar, ChargedServices deliveries) {
+        this.jdbc = jdbc;
+        this.access = access;
+        this.calendar = calendar;
+        this.deliveries = deliveries;
+    }
+
+    Optional<Charge> find(UUID delivery) {
+        return ReadOnce.read(new One(delivery), () -> asked("SELECT * FROM " + charges() + " WHERE id = :id")
+                .param("id", delivery)
+                .query(ROW)
+                .optional());
+    }
+
+    private record One(UUID delivery) {}
+
+    Map<UUID, String> services(Collection<UUID> ids) {
+        return jdbc
+                .sql(
+                        "SELECT id, service_name FROM (" + deliveries.query() + ") d WHERE id = ANY (?)")
+                .param(ids.toArray(UUID[]::new))
+                .query((row, n) -> Map.entry(row.getObject(1, UUID.class), row.getString(2)))
+                .list()
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** All that a firm owes or paid, what is to be paid first before the rest. */
+    List<Charge> ofFirm(UUID organisation) {
+        return asked("SELECT * FROM " + charges() + " WHERE organisation = :firm ORDER BY status = 'PAID', pay_by, id")
+                .param("firm", organisation)
+                .query(ROW)
+                .list();
+    }
+
+    /** Lets payments of the same amount come one after another. */
+    Optional<Charge> locked(UUID delivery) {
+        deliveries.lock(delivery);
+        return find(delivery);
+    }
+
+    /** Those that are to be paid first come first, a page and one row more. */
+    List<Charge> page(Filter filter, @Nullable Cursor after, int rows) {
+        var query = filtered(
+                        "SELECT * FROM " + charges() + " WHERE id IN (SELECT id FROM " + brief(filter)
+                                + (after == null ? "" : " AND (pay_by, id) > (:payBy, :id)")
+                                + " ORDER BY pay_by, id LIMIT :rows) ORDER BY pay_by, id",
+                        filter)
+                .param("rows", rows);
+        query = after == null ? query : query.param("payBy", after.day(0)).param("id", after.id(1));
+        return query.query(ROW).list();
+    }
+
+    /** What they come to, by currency. */
+    List<ServiceIncome.Earned> sums(Filter filter) {
+        return filtered(
+                        "SELECT currency, sum(CASE status WHEN 'WRITTEN_OFF' THEN paid ELSE amount END) AS charged, sum(paid) AS paid,"
+                                + " coalesce(sum(amount - paid) FILTER (WHERE status = 'OVERDUE'), 0) AS overdue FROM "
+                                + brief(filter) + " GROUP BY currency ORDER BY currency",
+                        filter)
+                .query(SUM)
+                .list();
+    }
+
+    private String charges() {
+        return CHARGES.formatted(STATUS, deliveries.query());
+    }
+
+    private String brief(Filter filter) {
+        String which = (filter.initiative() == null ? "" : " AND d.initiative = :initiative")
+                + (filter.firm() == null ? "" : " AND d.organisation = :firm")
+                + (filter.seen() ? " AND " + SEEN : "");
+        return BRIEF.formatted(STATUS, deliveries.query(), which)
+                + (filter.statuses().isEmpty() ? " WHERE true" : " WHERE status = ANY (:statuses)");
+    }
+
+    private JdbcClient.StatementSpec filtered(String sql, Filter filter) {
+        return (filter.seen() ? access.bindAtWork(asked(sql)) : asked(sql))
+                .param("initiative", filter.initiative())
+                .param("firm", filter.firm())
+                .param("statuses", names(filter.statuses().stream()));
+    }
+
+    private static String[] names(Stream<? extends Enum<?>> constants) {
+        return constants.map(Enum::name).toArray(String[]::new);
+    }
+
+    private JdbcClient.StatementSpec asked(String sql) {
+        return jdbc.sql(sql).param("today", calendar.today());
+    }
+}

@@ -1,0 +1,64 @@
+package org.hito.finance.receivable;
+
+import java.time.LocalDate;
+import java.util.Map;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.springframework.stereotype.Component;
+
+/** Writes the audit entries about charges and payments. */
+@Component
+class ChargeTrail {
+
+    private final Trail trail;
+
+    ChargeTrail(Trail trail) {
+        this.trail = trail;
+    }
+
+    void paid(Charge it, Payment payment, Map<String, String> evidence) {
+        trail.record(entry("actor.service-paid", it)
+                .with("payment", payment.id().toString())
+                .with("amount", payment.amount())
+                .with("day", payment.day().toString())
+                .with("documents", payment.evidence())
+                .with("recordedAt", payment.recordedAt().toString())
+                .evidence(evidence));
+    }
+
+    void corrected(Charge before, Charge now, String grounds) {
+        trail.record(entry("actor.charge-corrected", now)
+                .with("price", now.amount())
+                .with("payBy", now.payBy().toString())
+                .changed("amount", before.amount(), now.amount())
+                .with("amountBefore", before.amount())
+                .with("payByBefore", before.payBy().toString())
+                .with("grounds", grounds));
+    }
+
+    void writtenOff(Charge it, String grounds) {
+        trail.record(entry("actor.charge-written-off", it)
+                .with("amount", it.left())
+                .with("amountBefore", it.amount())
+                .with("payByBefore", it.payBy().toString())
+                .with("grounds", grounds));
+    }
+
+    void promised(Charge it, LocalDate day, String words) {
+        trail.record(entry("actor.payment-promised", it)
+                .with("day", day.toString())
+                .with("amountBefore", it.amount())
+                .with("payByBefore", it.payBy().toString())
+                .with("grounds", words));
+    }
+
+    private static TrailEntry entry(String event, Charge it) {
+        return TrailEntry.of(AuditStream.initiative(it.initiative()), event)
+                .with("delivery", it.id().toString())
+                .with("organisation", it.organisation().toString())
+                .with("firm", it.firm())
+                .with("service", it.serviceName())
+                .with("currency", it.currency());
+    }
+}

@@ -1,0 +1,44 @@
+package org.hito.finance.receivable;
+
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.platform.CurrentActor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** When a firm says it pays stands with the amount due, and changes neither it nor its last day. */
+@Component
+public class PromisePayment {
+
+    private final ChargeChangeTable changes;
+    private final ChargeTrail trail;
+    private final CurrentActor currentActor;
+    private final Clock clock;
+
+    PromisePayment(ChargeChangeTable changes, ChargeTrail trail, CurrentActor currentActor, Clock clock) {
+        this.changes = changes;
+        this.trail = trail;
+        this.currentActor = currentActor;
+        this.clock = clock;
+    }
+
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void keep(Charge charge, LocalDate day, @Nullable String words) {
+        String said = Objects.requireNonNullElse(words, "");
+        changes.add(new ChargeChange(
+                UUID.randomUUID(),
+                charge.id(),
+                ChargeChange.Kind.PROMISED,
+                charge.amount(),
+                charge.payBy(),
+                day,
+                said,
+                currentActor.get().person(),
+                clock.instant()));
+        trail.promised(charge, day, said);
+    }
+}

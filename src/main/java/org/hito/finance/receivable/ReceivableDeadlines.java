@@ -1,0 +1,40 @@
+package org.hito.finance.receivable;
+
+import org.hito.workflow.deadline.DeadlineSource;
+import org.springframework.stereotype.Component;
+
+/** Services that a firm still has to pay for. */
+@Component
+class ReceivableDeadlines implements DeadlineSource {
+
+    private final ChargedServices deliveries;
+
+    ReceivableDeadlines(ChargedServices deliveries) {
+        this.deliveries = deliveries;
+    }
+
+    @Override
+    public String kind() {
+        return "PAYMENT";
+    }
+
+    @Override
+    public String rows() {
+        return """
+                SELECT p.delivery AS id, p.due AS day, p.initiative, '/charges/' || p.delivery AS path,
+                  (SELECT o.name || ': ' || c.service_name FROM (%s) c
+                   JOIN organisation_view o ON o.id = c.organisation WHERE c.id = p.delivery) AS title
+                FROM service_charge_due p
+                """.formatted(deliveries.query());
+    }
+
+    @Override
+    public String readers() {
+        return TEAM_AND_AUDITORS;
+    }
+
+    @Override
+    public String owners() {
+        return DIRECTOR_AND_PROFESSIONAL;
+    }
+}

@@ -1,0 +1,116 @@
+package org.hito.finance.receivable;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.form.FieldError;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.core.annotation.Order;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Records a full or partial payment for a service, with its receipt. Payments never exceed the amount due. */
+@Order(1)
+@CommandRoute(
+        name = "record-payment",
+        summary = "Record a full or partial payment, with its receipt",
+        page = "/charges/{id}/payments",
+        operation = "charge_pay",
+        may = "pay",
+        notice = "charge.paid.noted")
+@CommandForm(title = "charge.pay", lead = "charge.pay.lead")
+public class RecordPayment implements FormCommand<Charge, Charge> {
+
+    private final TeamAccess access;
+    private final ChargeList charges;
+    private final PaymentTable payments;
+    private final ChargeTrail trail;
+    private final ApplicationEventPublisher events;
+    private final CurrentActor currentActor;
+    private final CommunityCalendar calendar;
+    private final Clock clock;
+    private final JsonMapper json;
+
+    RecordPayment(
+            TeamAccess access,
+            ChargeList charges,
+            PaymentTable payments,
+            ChargeTrail trail,
+            ApplicationEventPublisher events,
+            CurrentActor currentActor,
+            CommunityCalendar calendar,
+            Clock clock,
+            JsonMapper json) {
+        this.access = access;
+        this.charges = charges;
+        this.payments = payments;
+        this.trail = trail;
+        this.events = events;
+        this.currentActor = currentActor;
+        this.calendar = calendar;
+        this.clock = clock;
+        this.json = json;
+    }
+
+    @Override
+    public Permission permission(Charge charge) {
+        return access.memberPermission(charge.initiative());
+    }
+
+    @Override
+    public Permission precondition(Charge charge) {
+        return ChargeList.unpaid(charge);
+    }
+
+    @Override
+    public FormPrefill prefill(Charge charge) {
+        ObjectNode data = json.createObjectNode().put("day", calendar.today().toString());
+        if (!charge.settled()) {
+            data.put("amount", charge.left());
+        }
+        return new FormPrefill(data, Map.of(), charge.currency());
+    }
+
+    @Override
+    public Charge execute(Charge charge, FormInput input) {
+        RecordPaymentForm form = input.validate(RecordPaymentForm.class, answers -> wrong(charge, answers));
+        UUID id = charge.id();
+        if (form.amount().compareTo(charge.left()) > 0) {
+            throw new BeyondDue(charge);
+        }
+        Payment payment = new Payment(
+                UUID.randomUUID(),
+                id,
+                form.day(),
+                form.amount(),
+                form.evidence(),
+                currentActor.person(),
+                clock.instant());
+        payments.add(payment);
+        trail.paid(charge, payment, input.evidence());
+        Charge now = charges.get(id);
+        if (now.settled()) {
+            events.publishEvent(new ChargeSettled(id));
+        }
+        return now;
+    }
+
+    /** A firm may pay in advance, but a date more than a year before the delivery counts as a typing error. */
+    private List<FieldError> wrong(Charge charge, Answers answers) {
+        List<FieldError> errors = new ArrayList<>(answers.notAhead("day", calendar));
+        errors.addAll(answers.notBefore("day", charge.day().minusYears(1)));
+        return errors;
+    }
+}

@@ -1,0 +1,8 @@
+package org.hito.finance.receivable;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+
+/** What recording a payment of a firm asks for. */
+public record RecordPaymentForm(LocalDate day, BigDecimal amount, List<String> evidence) {}

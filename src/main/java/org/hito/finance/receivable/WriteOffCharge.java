@@ -1,0 +1,89 @@
+package org.hito.finance.receivable;
+
+import java.time.Clock;
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.Irreversible;
+import org.hito.command.None;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.core.annotation.Order;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Writes off the unpaid rest of a charge, with reasons. The firm can still pay it. */
+@Order(3)
+@CommandRoute(
+        name = "write-off-charge",
+        summary = "Write off the unpaid balance of a charge, with reasons",
+        page = "/charges/{id}/write-off",
+        operation = "charge_writeOff",
+        may = "write-off",
+        notice = "charge.written-off")
+@CommandForm(title = "charge.write-off")
+@Irreversible("confirm.write-off")
+public class WriteOffCharge implements FormCommand<Charge, None> {
+
+    private final ChargeChangeTable changes;
+    private final ChargeTrail trail;
+    private final ApplicationEventPublisher events;
+    private final CurrentActor currentActor;
+    private final Clock clock;
+    private final TeamAccess team;
+    private final ChargedServices services;
+
+    WriteOffCharge(
+            ChargeChangeTable changes,
+            ChargeTrail trail,
+            ApplicationEventPublisher events,
+            CurrentActor currentActor,
+            Clock clock,
+            TeamAccess team, ChargedServices services) {
+        this.changes = changes;
+        this.trail = trail;
+        this.events = events;
+        this.currentActor = currentActor;
+        this.clock = clock;
+        this.team = team;
+        this.services = services;
+    }
+
+    @Override
+    public Permission permission(Charge charge) {
+        return team.permission(charge.initiative());
+    }
+
+    @Override
+    public Permission precondition(Charge charge) {
+        return ChargeList.expected(charge);
+    }
+
+    @Override
+    public None execute(Charge charge, FormInput input) {
+        writeOff(charge, input.validate(WriteOffChargeForm.class).grounds().strip());
+        return None.NONE;
+    }
+
+    /** Also called when an initiative ends. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    void writeOff(Charge charge, String grounds) {
+        changes.add(new ChargeChange(
+                UUID.randomUUID(),
+                charge.id(),
+                ChargeChange.Kind.WRITTEN_OFF,
+                charge.amount(),
+                charge.payBy(),
+                null,
+                grounds,
+                currentActor.person(),
+                clock.instant()));
+        services.writeOff(charge.id());
+        trail.writtenOff(charge, grounds);
+        events.publishEvent(new ChargeSettled(charge.id()));
+    }
+}

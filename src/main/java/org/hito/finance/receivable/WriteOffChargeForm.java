@@ -1,0 +1,3 @@
+package org.hito.finance.receivable;
+
+record WriteOffChargeForm(String grounds) {}

@@ -1,0 +1,37 @@
+package org.hito.finance.statement;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.finance.contribution.InKind;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One contribution in the period.
+ *
+ * @param inKind null for cash
+ * @param outstanding pledged but not received by the end of the period
+ * @param balance openingBalance + received - spent - spentByProjects
+ */
+@Schema(name = "StatementContribution")
+public record Account(
+        UUID id,
+        UUID initiative,
+        @Nullable UUID project,
+        String purpose,
+        @Nullable InKind inKind,
+        LocalDate pledgedOn,
+        boolean signed,
+        @Nullable LocalDate validUntil,
+        List<String> evidence,
+        String currency,
+        BigDecimal pledged,
+        BigDecimal outstanding,
+        BigDecimal openingBalance,
+        BigDecimal received,
+        BigDecimal spent,
+        BigDecimal spentByProjects,
+        BigDecimal balance,
+        List<Line> lines) {}

@@ -1,0 +1,21 @@
+package org.hito.finance.statement;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** A receipt or an expense as it was recorded, with its whole amount. */
+@Schema(name = "StatementEntry")
+public record Entry(
+        UUID id,
+        LocalDate day,
+        BigDecimal amount,
+        String concept,
+        @Nullable String payee,
+        @Nullable String contractNumber,
+        @Nullable String invoiceNumber,
+        @Nullable String budgetLine,
+        List<String> evidence) {}

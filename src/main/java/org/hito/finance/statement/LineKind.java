@@ -1,0 +1,7 @@
+package org.hito.finance.statement;
+
+public enum LineKind {
+    RECEIPT,
+    EXPENSE,
+    PROJECT_SHARE
+}

@@ -1,0 +1,16 @@
+package org.hito.finance.statement;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.math.BigDecimal;
+
+/** The sums of the {@link Account} fields of the same names. */
+@Schema(name = "StatementTotal")
+public record Total(
+        String currency,
+        BigDecimal pledged,
+        BigDecimal outstanding,
+        BigDecimal openingBalance,
+        BigDecimal received,
+        BigDecimal spent,
+        BigDecimal spentByProjects,
+        BigDecimal balance) {}

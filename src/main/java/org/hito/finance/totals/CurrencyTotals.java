@@ -1,0 +1,14 @@
+package org.hito.finance.totals;
+
+import java.math.BigDecimal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The money of an initiative in one currency. Operating funds and project funds are kept apart, and only operating funds
+ * cover the need.
+ *
+ * @param coverage null if there is no resource plan in this currency
+ * @param overdue the outstanding part of the operating pledges whose due date has passed
+ */
+public record CurrencyTotals(
+        String currency, @Nullable Coverage coverage, Sum operating, BigDecimal overdue, Sum projects) {}

@@ -1,0 +1,58 @@
+package org.hito.finance.totals;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.ResourcePlan;
+import org.hito.organisation.register.Plain;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The totals that every page, report and API response shows for an initiative.
+ *
+ * @param totals one entry per currency, starting with the currency of the resource plan
+ * @param overdue pledges past their due date, oldest first, including pledges to projects
+ */
+public record FundingSummary(List<CurrencyTotals> totals, List<Contribution> overdue) {
+
+    /** @param ended ids of the contributions whose project or initiative has ended, so that nothing more is expected */
+    static FundingSummary of(@Nullable ResourcePlan plan, List<Contribution> all, Set<UUID> ended, LocalDate today) {
+        List<Contribution> overdue = all.stream()
+                .filter(it -> !ended.contains(it.id()) && it.late(today))
+                .sorted(Comparator.comparing(it -> Objects.requireNonNull(it.due())))
+                .toList();
+        List<CurrencyTotals> totals = Stream.concat(
+                        Stream.ofNullable(plan).map(ResourcePlan::currency),
+                        all.stream().map(Contribution::currency).sorted())
+                .distinct()
+                .map(currency -> new CurrencyTotals(
+                        currency,
+                        plan != null && plan.currency().equals(currency) ? Coverage.of(plan, all) : null,
+                        Sum.of(operating(all, currency)),
+                        Plain.number(operating(overdue, currency).stream()
+                                .map(Contribution::outstanding)
+                                .reduce(BigDecimal.ZERO, BigDecimal::add)),
+                        Sum.of(forProjects(all, currency), ended)))
+                .toList();
+        return new FundingSummary(totals, overdue);
+    }
+
+    static List<Contribution> operating(Collection<Contribution> all, String currency) {
+        return all.stream()
+                .filter(it -> it.project() == null && it.currency().equals(currency))
+                .toList();
+    }
+
+    private static List<Contribution> forProjects(Collection<Contribution> all, String currency) {
+        return all.stream()
+                .filter(it -> it.project() != null && it.currency().equals(currency))
+                .toList();
+    }
+}

@@ -1,0 +1,72 @@
+package org.hito.finance.totals.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.finance.contribution.ResourcePlan;
+import org.hito.finance.contribution.web.ContributionJson;
+import org.hito.finance.contribution.web.ContributionViews;
+import org.hito.finance.receivable.ServiceIncome;
+import org.hito.finance.totals.Coverage;
+import org.hito.finance.totals.CurrencyTotals;
+import org.hito.finance.totals.Funding;
+import org.hito.finance.totals.FundingOfInitiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.Ids;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/** What an initiative has to run and last, by API. */
+@RestController
+class FundingApi {
+
+    private final FundingOfInitiative funding;
+    private final InitiativeAccess access;
+    private final ContributionViews views;
+    private final ServiceIncome services;
+
+    FundingApi(FundingOfInitiative funding, InitiativeAccess access, ContributionViews views, ServiceIncome services) {
+        this.funding = funding;
+        this.access = access;
+        this.views = views;
+        this.services = services;
+    }
+
+    /**
+     * @param plan what phase III asked for, or null
+     * @param coverage in the currency of the plan, contributions to projects left out; null without a plan
+     * @param sources promised, received and spent by currency and source, projects included
+     * @param services what firms were to pay for services and paid, by currency; no part of the sums beside it
+     * @param overdue by currency, the outstanding part of the operating pledges whose due date has passed
+     */
+    record FundingJson(
+            @Nullable ResourcePlan plan,
+            @Nullable Coverage coverage,
+            List<Funding.BySource> sources,
+            List<ContributionJson> contributions,
+            List<ContributionJson> late,
+            List<ServiceIncome.Earned> services,
+            Map<String, BigDecimal> overdue) {}
+
+    @GetMapping("/api/initiatives/{id}/funding")
+    @Operation(
+            summary = "Read the funding of an initiative",
+            description = "Councils and advisers get the totals; `contributions` and `late` are empty for them.")
+    FundingJson funding(@PathVariable String id) {
+        UUID initiative = access.visible(Ids.ofInitiative(id)).id();
+        Funding it = funding.of(initiative);
+        return new FundingJson(
+                it.plan(),
+                it.coverage(),
+                it.sources(),
+                views.all(it.contributions()),
+                views.all(it.late()),
+                services.of(initiative),
+                it.totals().stream().collect(Collectors.toMap(CurrencyTotals::currency, CurrencyTotals::overdue)));
+    }
+}

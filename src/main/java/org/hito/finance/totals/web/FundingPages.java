@@ -1,0 +1,127 @@
+package org.hito.finance.totals.web;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.hito.finance.contribution.web.ContributionJson;
+import org.hito.finance.contribution.web.ContributionViews;
+import org.hito.finance.receivable.ServiceIncome;
+import org.hito.finance.totals.Coverage;
+import org.hito.finance.totals.Funding;
+import org.hito.finance.totals.FundingOfInitiative;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.InitiativeStatus;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Ids;
+import org.hito.platform.web.Amounts;
+import org.hito.platform.web.ListExport;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+
+/** What an initiative has to run and last: who gives it, how far it goes, what is late. */
+@Controller
+@RequestMapping("/initiatives/{id}/funding")
+class FundingPages {
+
+    /** A bar of a picture. */
+    record Point(String label, BigDecimal value, String text) {}
+
+    private final FundingOfInitiative funding;
+    private final ServiceIncome services;
+    private final ContributionViews views;
+    private final InitiativeAccess access;
+    private final TeamAccess team;
+    private final InitiativeFrames frames;
+    private final Amounts amounts;
+    private final MessageSource texts;
+
+    FundingPages(
+            FundingOfInitiative funding,
+            ServiceIncome services,
+            ContributionViews views,
+            InitiativeAccess access,
+            TeamAccess team,
+            InitiativeFrames frames,
+            Amounts amounts,
+            MessageSource texts) {
+        this.funding = funding;
+        this.services = services;
+        this.views = views;
+        this.access = access;
+        this.team = team;
+        this.frames = frames;
+        this.amounts = amounts;
+        this.texts = texts;
+    }
+
+    @GetMapping
+    String funding(@PathVariable String id, Model model) {
+        Initiative initiative = access.visible(Ids.ofInitiative(id));
+        Funding found = funding.of(initiative.id());
+        List<ContributionJson> all = views.all(found.contributions());
+        model.addAttribute("shown", frames.of(initiative));
+        model.addAttribute("funding", found);
+        model.addAttribute("late", views.all(found.late()));
+        model.addAttribute(
+                "own", all.stream().filter(it -> it.project() == null).toList());
+        model.addAttribute(
+                "ofProjects", all.stream().filter(it -> it.project() != null).toList());
+        model.addAttribute(
+                "left",
+                initiative.status() == InitiativeStatus.CLOSED
+                        ? all.stream().filter(it -> it.left().signum() > 0).toList()
+                        : List.of());
+        model.addAttribute("coverage", coverage(found));
+        model.addAttribute("sources", sources(found));
+        model.addAttribute("services", services.of(initiative.id()));
+        model.addAttribute("recorded", team.records(initiative));
+        ListExport.offer(model, "contributions", all)
+                .column("organisation", it -> it.organisation().name())
+                .column("purpose", it -> it.purpose())
+                .column("project", it -> it.projectName())
+                .column("source", it -> it.source())
+                .column("in-kind", it -> it.inKind())
+                .column("amount", it -> it.amount())
+                .column("received", it -> it.received())
+                .column("spent", it -> it.spent())
+                .column("currency", it -> it.currency())
+                .column("due", it -> it.due())
+                .column("status", it -> it.status())
+                .column("overdue", it -> it.late());
+        return "actor/funding";
+    }
+
+    private List<Point> coverage(Funding found) {
+        Coverage it = found.coverage();
+        return it == null
+                ? List.of()
+                : List.of(
+                        point("funding.needed", it.needed(), it.currency()),
+                        point("funding.promised", it.promised(), it.currency()),
+                        point("funding.received", it.received(), it.currency()),
+                        point("funding.spent", it.spent(), it.currency()));
+    }
+
+    /** One picture for each currency: amounts of two are never put side by side. */
+    private Map<String, List<Point>> sources(Funding found) {
+        Map<String, List<Point>> byCurrency = new TreeMap<>();
+        found.operatingSources().forEach(it -> byCurrency
+                .computeIfAbsent(it.currency(), currency -> new ArrayList<>())
+                .add(point("ContributionSource." + it.source(), it.sum().promised(), it.currency())));
+        return byCurrency;
+    }
+
+    private Point point(String key, BigDecimal value, String currency) {
+        return new Point(
+                texts.getMessage(key, null, LocaleContextHolder.getLocale()), value, amounts.of(value, currency));
+    }
+}

@@ -1,8 +1,0 @@
-package org.hito.firms.service;
-
-import java.math.BigDecimal;
-import java.time.LocalDate;
-import java.util.List;
-
-/** What recording a payment of a firm asks for. */
-public record RecordPaymentForm(LocalDate day, BigDecimal amount, List<String> evidence) {}

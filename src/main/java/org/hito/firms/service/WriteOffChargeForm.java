@@ -1,3 +1,0 @@
-package org.hito.firms.service;
-
-record WriteOffChargeForm(String grounds) {}

@@ -1,0 +1,15 @@
+package org.hito.organisation.register;
+
+import java.util.UUID;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+
+/** What organisations have contributed. The finance module owns contributions and implements this interface. */
+public interface ContributionHistory {
+
+    /** The contributions of an organisation that the current user may see, newest first. */
+    PageOf<AboutOrganisation.Line> contributions(UUID organisation, @Nullable String after);
+
+    /** SQL that selects {@code organisation} and {@code initiative} for each contribution, to embed in another statement. */
+    String contributionsQuery();
+}

@@ -1,0 +1,154 @@
+package org.hito.finance.statement;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.hito.finance.statement.Ledger.Pledge;
+import org.hito.finance.statement.Ledger.Posting;
+import org.junit.jupiter.api.Test;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
+
+/** Generated histories in which three funders each contribute to two projects. */
+class LedgerTest {
+
+    private static final LocalDate START = LocalDate.of(2027, 1, 1);
+    private static final List<UUID> PROJECTS = List.of(new UUID(1, 0), new UUID(1, 1));
+    private static final List<Pledge> PLEDGES =
+            IntStream.range(0, 6).mapToObj(it -> pledge(it, null)).toList();
+    private static final StatementScope ALL = period(null, null);
+    private static final int HISTORIES = 300;
+    private static final int DAYS = 20;
+
+    @Test
+    void theStatementsAddUpToTheLedger() {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            History history = new History(seed, DAYS);
+            List<Account> accounts = history.ledger.accounts(PLEDGES, ALL);
+            for (int project = 0; project < 2; project++) {
+                long cash = 0;
+                long charged = 0;
+                for (int i = project; i < PLEDGES.size(); i += 2) {
+                    // units() fails if a history in whole pesos has produced cents
+                    long share = history.units(accounts.get(i).spentByProjects());
+                    assertThat(share).as("seed %d", seed).isBetween(0L, history.cash[i]);
+                    assertThat(history.units(accounts.get(i).balance())).isEqualTo(history.cash[i] - share);
+                    cash += history.cash[i];
+                    charged += share;
+                }
+                assertThat(charged).as("seed %d", seed).isEqualTo(Math.min(cash, history.shared[project]));
+                assertThat(history.units(history.ledger.unfunded(PROJECTS.get(project), ALL)))
+                        .isEqualTo(history.shared[project] - charged);
+            }
+        }
+    }
+
+    @Test
+    void adjacentPeriodsAddUpAndLaterEntriesLeaveTheFirstUnchanged() {
+        for (int seed = 0; seed < HISTORIES; seed++) {
+            int days = 1 + seed % (DAYS - 1);
+            Ledger ledger = new History(seed, DAYS).ledger;
+            List<Account> first = ledger.accounts(PLEDGES, period(null, START.plusDays(days - 1)));
+            List<Account> second = ledger.accounts(PLEDGES, period(START.plusDays(days), null));
+            List<Account> whole = ledger.accounts(PLEDGES, ALL);
+
+            assertThat(first).as("seed %d", seed).isEqualTo(new History(seed, days).ledger.accounts(PLEDGES, ALL));
+            for (int i = 0; i < PLEDGES.size(); i++) {
+                assertThat(second.get(i).openingBalance())
+                        .isEqualTo(first.get(i).balance());
+                assertThat(second.get(i).balance()).isEqualTo(whole.get(i).balance());
+                for (var amount : List.<Function<Account, BigDecimal>>of(
+                        Account::received, Account::spent, Account::spentByProjects)) {
+                    assertThat(amount.apply(first.get(i)).add(amount.apply(second.get(i))))
+                            .isEqualByComparingTo(amount.apply(whole.get(i)));
+                }
+            }
+        }
+    }
+
+    @Test
+    void aPledgeCountsFromItsDayUntilItIsWithdrawn() {
+        Ledger ledger = new Ledger(List.of(), Map.of());
+        List<Pledge> withdrawn = List.of(pledge(0, START.plusDays(1)));
+
+        assertThat(ledger.accounts(withdrawn, period(null, START.minusDays(1)))).isEmpty();
+        assertThat(ledger.accounts(withdrawn, period(null, START))).hasSize(1);
+        assertThat(ledger.accounts(withdrawn, period(null, START.plusDays(1)))).isEmpty();
+    }
+
+    private static Pledge pledge(int number, LocalDate withdrawn) {
+        return new Pledge(
+                new UUID(0, number),
+                new UUID(2, 0),
+                PROJECTS.get(number % 2),
+                "Aporte",
+                null,
+                START,
+                withdrawn,
+                true,
+                null,
+                List.of(),
+                "COP",
+                BigDecimal.TEN.pow(12));
+    }
+
+    private static StatementScope period(LocalDate from, LocalDate to) {
+        return new StatementScope(from, to, null, null);
+    }
+
+    /** Keeps its own sums, in pesos for even seeds and in cents for odd ones. */
+    private static final class History {
+
+        final long[] cash = new long[PLEDGES.size()];
+        final long[] shared = new long[PROJECTS.size()];
+        final int scale;
+        final Ledger ledger;
+
+        History(int seed, int days) {
+            Random random = new Random(seed);
+            scale = seed % 2 * 2;
+            List<Posting> postings = new ArrayList<>();
+            MultiValueMap<UUID, Entry> expenses = new LinkedMultiValueMap<>();
+            for (int step = 0; step < days * 3; step++) {
+                int i = random.nextInt(PLEDGES.size());
+                Pledge pledge = PLEDGES.get(i);
+                long amount = 1 + random.nextLong(seed % 3 == 0 ? 200 : 9_000_000_000L);
+                int kind = random.nextInt(4);
+                if (kind == 0) {
+                    shared[i % 2] += amount;
+                    expenses.add(pledge.project(), entry(step, amount));
+                } else {
+                    long change = kind == 1 && cash[i] > 0 ? -Math.min(amount, cash[i]) : amount / 2 + 1;
+                    cash[i] += change;
+                    postings.add(new Posting(pledge.id(), pledge.project(), change > 0, entry(step, Math.abs(change))));
+                }
+            }
+            ledger = new Ledger(postings, expenses);
+        }
+
+        long units(BigDecimal amount) {
+            return amount.movePointRight(scale).longValueExact();
+        }
+
+        private Entry entry(int step, long amount) {
+            return new Entry(
+                    new UUID(3, step),
+                    START.plusDays(step / 3),
+                    BigDecimal.valueOf(amount, scale),
+                    "Concepto",
+                    null,
+                    null,
+                    null,
+                    null,
+                    List.of());
+        }
+    }
+}

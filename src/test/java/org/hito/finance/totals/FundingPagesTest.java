@@ -1,0 +1,160 @@
+package org.hito.finance.totals;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.UUID;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.Contributions;
+import org.hito.testing.Answer;
+import org.hito.testing.Api;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.mock.web.MockMultipartFile;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.AbstractMockHttpServletRequestBuilder;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import tools.jackson.databind.JsonNode;
+
+/** The pages of funding, without script: record, note with a file, be told what is wrong, withdraw. */
+@HitoTest
+class FundingPagesTest {
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    Contributions contributions;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    private Stage stage;
+
+    @BeforeEach
+    void register() {
+        stage = scene.registered();
+    }
+
+    @Test
+    void a_contribution_is_recorded_and_received_with_its_receipt() {
+        assertThat(page(200, get(path("")))).contains("Todavía no hay recursos", "Registrar un aporte");
+        assertThat(page(422, record("Alcaldía", ""))).contains("Alcaldía");
+        page(302, record("Alcaldía", "1500000"));
+        Contribution made = contributions.of(stage.initiative()).get(0);
+        assertThat(page(200, get(path("")))).contains("Alcaldía", "1.500.000 COP", "Comprometido");
+
+        MockMultipartFile receipt = new MockMultipartFile(
+                "evidence",
+                "recibo.pdf",
+                "application/pdf",
+                "%PDF-1.4\n1 0 obj<</Type/Catalog>>endobj\ntrailer<</Root 1 0 R>>\n%%EOF\n".getBytes());
+        page(
+                302,
+                multipart("/contributions/" + made.id() + "/receipts")
+                        .file(receipt)
+                        .param("day", LocalDate.now(ZoneOffset.UTC).toString())
+                        .param("amount", "500000")
+                        .param("concept", "Primer desembolso")
+                        .param("_action", "complete"));
+        assertThat(page(200, get("/contributions/" + made.id())))
+                .contains("Primer desembolso", "recibo.pdf", "500.000 COP", "Registrar un gasto")
+                .doesNotContain("Retirar este aporte");
+
+        String refused = page(
+                409,
+                post("/contributions/" + made.id() + "/spendings")
+                        .param("day", LocalDate.now(ZoneOffset.UTC).toString())
+                        .param("amount", "500001")
+                        .param("concept", "Estudio")
+                        .param("_action", "complete"));
+        assertThat(refused).contains("quedan 500.000 COP por gastar", "Estudio");
+    }
+
+    @Test
+    void what_will_not_come_is_withdrawn_and_readers_are_offered_no_act() {
+        page(302, record("Alcaldía", "10"));
+        UUID made = contributions.of(stage.initiative()).get(0).id();
+        UUID chair = scene.chair(stage);
+        UUID auditor = scene.person("auditor", "AUDITOR");
+        assertThat(page(200, get(path("")), chair))
+                .contains("data-money=\"pledged\"")
+                .doesNotContain("Alcaldía");
+        for (String path : List.of(path(""), "/contributions/" + made)) {
+            assertThat(page(200, get(path), auditor))
+                    .contains("Alcaldía")
+                    .doesNotContain("Registrar un aporte", "Registrar un ingreso", "Retirar este aporte");
+        }
+        page(403, get(path("/new")), chair);
+        page(403, post("/contributions/" + made + "/withdraw").param("grounds", "No me toca"), auditor);
+
+        page(302, post("/contributions/" + made + "/withdraw").param("grounds", "Cambió de planes"));
+
+        assertThat(page(200, get(path("")))).doesNotContain("Alcaldía");
+        assertThat(page(200, get("/contributions/" + made))).contains("Retirado");
+    }
+
+    @Test
+    void theCouncilGetsOverduePledgesAsATotal() {
+        page(302, record("Alcaldía", "1200"));
+        page(302, record("Gobernación", "300"));
+        jdbc.sql("UPDATE contribution SET due = '2001-01-01' WHERE initiative = ?")
+                .param(stage.initiative())
+                .update();
+        Api api = new Api(mvc, as);
+        UUID chair = scene.chair(stage);
+
+        JsonNode funding = api.get(chair, "/api" + path(""));
+        JsonNode status = api.get(chair, "/api/initiatives/" + stage.initiative() + "/status");
+
+        assertThat(funding.at("/overdue/COP").asInt()).isEqualTo(1500);
+        assertThat(status.at("/dimensions/3/reasons")).singleElement().satisfies(reason -> {
+            assertThat(reason.path("level").asString()).isEqualTo("OFF_TRACK");
+            assertThat(reason.path("text").asString()).contains("1.500 COP");
+        });
+        assertThat(status.toString()).doesNotContain("Alcaldía", "Gobernación");
+    }
+
+    private MockHttpServletRequestBuilder record(String contributor, String amount) {
+        return post(path("/new"))
+                .param("initiative", stage.initiative().toString())
+                .param("project", "INITIATIVE")
+                .param("contributor", contributor)
+                .param("source", "LOCAL")
+                .param("form", "CASH")
+                .param("amount", amount)
+                .param("currency", "COP")
+                .param("due", "2031-01-15")
+                .param("purpose", "Salarios")
+                .param("_action", "complete");
+    }
+
+    private String path(String more) {
+        return "/initiatives/" + stage.initiative() + "/funding" + more;
+    }
+
+    private String page(int status, AbstractMockHttpServletRequestBuilder<?> request) {
+        return page(status, request, stage.director());
+    }
+
+    private String page(int status, AbstractMockHttpServletRequestBuilder<?> request, UUID person) {
+        return Answer.of(mvc, status, request.with(as.visitor(person)).accept("text/html"));
+    }
+}
