@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.platform.CurrentActor;
@@ -24,14 +26,15 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Adds {@code integrityWarning} to an API response whose page would show a warning, and to each listed record that is known to
- * differ from the audit log. It marks only what the caller receives anyway.
+ * Adds {@code integrityWarning} to an API response whose page would show a warning, to the responses below the path of such a
+ * record, and to each listed record that is known to differ from the audit log. It marks only what the caller receives anyway.
  */
 @ControllerAdvice
 class ApiWarnings implements ResponseBodyAdvice<Object> {
 
     private static final String API = "/api";
     private static final String INTACT = "intact";
+    private static final Pattern BELOW_RECORD = Pattern.compile("(/[^/]+/[0-9a-f-]{36})/.+");
 
     private final KnownDifferences known;
     private final CurrentActor actor;
@@ -81,18 +84,26 @@ class ApiWarnings implements ResponseBodyAdvice<Object> {
                 .map(UUID::toString)
                 .collect(Collectors.toSet());
         List<ObjectNode> affected = new ArrayList<>();
-        if (tree instanceof ObjectNode whole && !known.on(page).isEmpty()) {
+        // A response with a verdict of its own, such as a dossier, does not inherit the warning.
+        boolean inherited = !tree.has(INTACT) && isBelowChangedRecord(page);
+        if (tree instanceof ObjectNode whole && (inherited || !known.on(page).isEmpty())) {
             affected.add(whole);
         }
         for (JsonNode item : tree.isArray() ? tree : tree.path("items")) {
             if (item instanceof ObjectNode listed
                     && listed.path("id").isString()
-                    && changed.contains(listed.path("id").asString())) {
+                    && (changed.contains(listed.path("id").asString()) || (inherited && tree.isArray()))) {
                 affected.add(listed);
             }
         }
         affected.forEach(this::warn);
         return affected.isEmpty() ? body : tree;
+    }
+
+    /** The parts of a record, such as the expenses of a project, are reported on the record's page. */
+    private boolean isBelowChangedRecord(String page) {
+        Matcher below = BELOW_RECORD.matcher(page);
+        return below.matches() && !known.on(below.group(1)).isEmpty();
     }
 
     private void warn(ObjectNode affected) {
