@@ -1,6 +1,7 @@
 package org.hito.identity;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.hito.platform.InvalidData;
 
@@ -18,13 +19,14 @@ public class FieldsRefused extends InvalidData {
     }
 
     private static boolean isByRule(Error it) {
-        return it.field().equals("roles") && it.code().equals("option");
+        return it.field().equals("roles") && (it.code().equals("option") || it.code().equals("hidden"));
     }
 
     @Override
     public String detail() {
-        if (refuses()) {
-            return "identity.refused.roles.option";
+        Optional<Error> rule = errors().stream().filter(FieldsRefused::isByRule).findFirst();
+        if (rule.isPresent()) {
+            return "identity.refused.roles." + rule.get().code();
         }
         return errors().stream().map(it -> it.field() + " " + it.code()).collect(Collectors.joining(", "));
     }

@@ -76,6 +76,7 @@ public class PeopleByRule {
                 clock.instant(),
                 null);
         people.save(person);
+        trail.record(PeopleRegister.address(person));
         events.publishEvent(new PersonAdded(person.id));
         return person.view();
     }
@@ -133,8 +134,16 @@ public class PeopleByRule {
         return true;
     }
 
-    /** An auditor does nothing else, whoever gives the role. */
+    /** Grants the role unless an administrator would be refused too. The next sign-in tries again. */
     private boolean give(Person person, Role role, String rule) {
+        if (PeopleRegister.gainsRoleThatExcludesSeats(person.roles(), Set.of(role)) && register.isSeated(person.id)) {
+            LOG.warn(
+                    "{} did not get the role {} by \"{}\": vacate their council seats first",
+                    person.username,
+                    role,
+                    rule);
+            return false;
+        }
         person.give(role);
         if (person.organisation != null || rules.check().roles(person.roles()).refuses()) {
             person.take(role);

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
@@ -141,16 +142,17 @@ public class PeopleRegister {
         if (asked.roles != null) {
             check.roles(asked.roles);
             replace(person, before, asked.roles);
+            if (gainsRoleThatExcludesSeats(before, asked.roles) && isSeated(id)) {
+                check.refuse("roles", "hidden");
+            }
         }
         if (asked.enabled != null) {
             person.enabled = asked.enabled;
         }
         if (asked.firm != null) {
-            person.organisation = firms.asked(
-                    asked.firm,
-                    person.roles(),
-                    seats.stream().anyMatch(it -> !it.seatsOf(id).isEmpty()),
-                    check);
+            person.organisation = firms.asked(asked.firm, person.roles(), isSeated(id), check);
+        } else if (person.organisation != null && !before.containsAll(person.roles())) {
+            check.refuse("firm", "hidden");
         }
         check.enforce();
         people.save(person);
@@ -162,9 +164,22 @@ public class PeopleRegister {
         }
         if (!Objects.equals(firmBefore, person.organisation)) {
             trail.record(ofFirm(entry("identity.firm-account-changed", person), person));
+            if (person.organisation == null) {
+                trail.record(address(person));
+            }
             sessions.endAll(person.username);
         }
         request.forget(id);
+    }
+
+    /** Administrators and auditors hold no seats. */
+    static boolean gainsRoleThatExcludesSeats(Set<Role> before, Set<Role> after) {
+        return Stream.of(Role.ADMINISTRATOR, Role.AUDITOR).anyMatch(it -> after.contains(it) && !before.contains(it));
+    }
+
+    /** Whether the person holds a seat today, or is the substitute for one. */
+    boolean isSeated(UUID person) {
+        return seats.stream().anyMatch(it -> !it.seatsOf(person).isEmpty());
     }
 
     private void changeData(Person person, Change asked, PersonRules.Check check) {
@@ -251,7 +266,13 @@ public class PeopleRegister {
 
     /** With all by which the trail knows from now on who it is. */
     static TrailEntry added(String event, Person person) {
-        return ofFirm(entry(event, person).with("username", person.username), person);
+        TrailEntry entry = ofFirm(entry(event, person).with("username", person.username), person);
+        return person.organisation == null ? entry.with(PersonRecords.EMAIL, person.email) : entry;
+    }
+
+    /** Logs a mail address that no other entry contains. It must not be used for a firm user. */
+    static TrailEntry address(Person person) {
+        return entry(PersonRecords.ADDRESS_RECORDED, person).with(PersonRecords.EMAIL, person.email);
     }
 
     private static TrailEntry ofFirm(TrailEntry entry, Person person) {

@@ -17,6 +17,7 @@ import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Row;
 import org.hito.audit.ErasedWords;
 import org.hito.audit.TrailEntry;
+import org.hito.audit.record.Baseline;
 import org.hito.audit.record.EarlierFacts;
 import org.hito.audit.record.PagePath;
 import org.hito.audit.record.RecordDeclaration;
@@ -29,12 +30,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares people, and compares their names, roles and accounts with the audit log. */
+/** Declares people, and compares their names, mail addresses, roles and accounts with the audit log. */
 @Component
 class PersonRecords implements RecordDeclaration, EarlierFacts {
 
     static final String SERVICE_CREATED = "identity.service-account-created";
 
+    static final String ADDRESS_RECORDED = "identity.address-recorded";
+    static final String EMAIL = "email";
+
+    private static final String FIRM_CHANGED = "identity.firm-account-changed";
     private static final String PERSON = "person";
     private static final String NAME = "name";
     private static final String USERNAME = "username";
@@ -56,7 +61,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
             "identity.first-administrator-made",
             "identity.person-came",
             "identity.newcomer-let-in",
-            "identity.firm-account-changed",
+            FIRM_CHANGED,
             CHANGED,
             ERASED);
 
@@ -97,8 +102,8 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
         return List.of(
                 RecordType.of("person", "person")
                         .notCompared(
-                                "names of firm users, and passwords",
-                                "Names must be erasable, and passwords are never logged.")
+                                "names and mail addresses of firm users, and passwords",
+                                "Firm users must be erasable without changing the log. Passwords are never logged.")
                         .searchable(Searchable.of("person", "person it", "it.display_name", "/people/{it.id}")
                                 .matching("it.display_name || ' ' || it.username")
                                 .withoutInitiative()
@@ -108,7 +113,8 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                         .parts("person_role", "person_access")
                         .events(
                                 SERVICE_CREATED,
-                                "identity.firm-account-changed",
+                                ADDRESS_RECORDED,
+                                FIRM_CHANGED,
                                 "identity.firm-account-opened",
                                 "identity.first-administrator-made",
                                 "identity.person-added",
@@ -126,6 +132,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                         .auditSearchKind("person")
                         .linkedBy("person", 200, it -> people.require(Role.AUDITOR))
                         .shownOn(this::summary)
+                        .with(new Baseline("person-address", this::storedAddresses))
                         .comparedBy(this::comparisons),
                 RecordType.withoutTable("sign-in")
                         .events(
@@ -152,7 +159,7 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
         Comparison early = roles(true).since(ROLE);
         // people are told of by the names of today, also on earlier days
         return PastMoment.read() == null
-                ? List.of(roles, early, listed(), names(), accounts(), open(IN_ACCOUNT), open(ON_A_DAY))
+                ? List.of(roles, early, listed(), names(), accounts(), addresses(), open(IN_ACCOUNT), open(ON_A_DAY))
                 : List.of(roles, early);
     }
 
@@ -222,6 +229,41 @@ class PersonRecords implements RecordDeclaration, EarlierFacts {
                         (event, username) ->
                                 event.equals(ERASED) ? NOTHING : ErasedWords.areMarkedIn(username) ? UNTOLD : username)
                 .since(USERNAME);
+    }
+
+    /** Password links go to this address. A firm user's is not logged, so it is unknown after a change of the firm. */
+    private Comparison addresses() {
+        Set<String> events = new HashSet<>(OPENED);
+        events.addAll(Set.of(ADDRESS_RECORDED, CHANGED, FIRM_CHANGED));
+        return new Comparison(
+                        ACCOUNT,
+                        events,
+                        List.of(PERSON),
+                        List.of(EMAIL),
+                        Match.COPY,
+                        rows.of(
+                                "/people/{id}",
+                                PERSON,
+                                "SELECT id AS person, email FROM person WHERE organisation IS NULL"),
+                        (event, email) -> event.equals(ERASED) || event.equals(FIRM_CHANGED)
+                                ? UNTOLD
+                                : Reading.unlessErased(event, email))
+                .since(EMAIL);
+    }
+
+    /** Earlier releases logged an address only when it changed. */
+    private List<TrailEntry> storedAddresses() {
+        return jdbc.sql(
+                        """
+                        SELECT id, display_name, email FROM person
+                        WHERE organisation IS NULL AND NOT service AND username <> 'erased-' || left(id::text, 8)
+                        ORDER BY username
+                        """)
+                .query((row, n) -> TrailEntry.of(AuditStream.SYSTEM, ADDRESS_RECORDED)
+                        .with(PERSON, row.getString("id"))
+                        .with(NAME, row.getString("display_name"))
+                        .with(EMAIL, row.getString(EMAIL)))
+                .list();
     }
 
     /** @param where it is told whether they can sign in */

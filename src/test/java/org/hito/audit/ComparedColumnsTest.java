@@ -2,6 +2,9 @@ package org.hito.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -18,16 +21,24 @@ import org.hito.testing.TestPostgres;
 import org.junit.jupiter.api.Test;
 
 /**
- * Whoever adds a column to a table of records compares it with the trail, in {@link SpoiledRecordsIT}, or says here why not; what is left out
- * of all that people read stands in {@code auditing.md} as well.
+ * A column of a table of records is either compared with the audit log, as {@link SpoiledRecordsIT} tests, or listed here as an
+ * exception that {@code auditing.md} names.
  */
 public class ComparedColumnsTest {
+
+    /** The SQL condition that table {@code t} is checked column by column. */
+    private static final String OF_RECORDS =
+            """
+            t.relname IN ('person', 'access_token')
+              OR EXISTS (SELECT 1 FROM pg_attribute s WHERE s.attrelid = t.oid AND s.attname = 'row_since')
+            """;
 
     private static final Pattern SET = Pattern.compile("(?:^|, )(\\w+) =");
 
     /** Compared, too; the demonstration has none of them, or not all, that could be changed for a trial. */
     private static final String WITHOUT_TRIAL =
             """
+            access_token | person name scope expires_at topics areas
             assessment_questionnaire | scheme title title_en content withdrawn
             business_answer | need project encounter
             business_network | name purpose founded_on person
@@ -74,6 +85,7 @@ public class ComparedColumnsTest {
             modelling_release | number description status hash revision base item activated_at
             operation_founding | thing
             operation_paper | year
+            person | email service
             project_assessment | gate
             project_sheet | project item request
             project_spending | project contribution
@@ -84,86 +96,146 @@ public class ComparedColumnsTest {
             service_charge_change | delivery kind amount_before pay_by_before promised_for grounds person
             """;
 
-    /** Each with the reason why the history alone tells of it, or nothing does. */
+    /** Tables, their columns, and the words with which the manual lists the exception. */
     private static final String LEFT_OUT =
             """
-            actor | organisation name_key kind chain_link size anchor municipality contact why_key joined | what an initiative knows of it
-            actor_commitment | position | order
-            business_anchor business_pull | * | business of firms with one another
-            business_answer | ask_on at | when the firm is asked what it brought
-            business_commitment_ask business_commitment_asked | * | when a director was asked
-            business_commitment_result | commitment person at number | who wrote it down, which its entry tells
-            business_market_step | help_kind help_id at | what helped is told by its name
-            business_need | form person at | how a need came in
-            business_network business_network_event | at | order
-            business_network_rules | meeting | the meeting that changed them, whose entry comes before theirs
-            business_outcome | person at | who wrote it down, which its entry tells
-            business_question | * | what is still asked
-            cluster_service | registered_at | order
-            community_setting | changed_by changed_at | who changed it, which its entry tells
-            contribution | told_by | which form tells of it
-            council_agenda_paper council_agenda_proposal council_named_agenda council_usual_agenda | * | agendas and their papers
-            council_body | demo created_at | order
-            council_condition_motion council_review | * | what waits for a body
-            council_draft council_draft_comment council_draft_point council_draft_sharing council_draft_wording | * | drafts of minutes
-            council_item | search_title search_text hearing | what is searched, and whether a session has heard it
-            council_minutes | session corrects round | what minutes are about, which their words say
-            council_minutes_point council_minutes_series | * | what waits for a body
-            council_opinion | ordinal | order
-            council_opinion_request | phase | that of its initiative then
-            council_phoned_vote | * | votes by phone beside their ballots
-            council_round_seat | ordinal | order
-            council_rule | made_by made_at | who made it, which its entry tells
-            council_seat | ordinal | order
-            council_session | secretary_left | who may open it, which follows from the entries about the team and the account
-            council_session | notice convened_by minutes revision | how a session was convened, and for how long
+            actor | organisation name_key kind chain_link size anchor municipality contact why_key joined | an initiative's description of an actor
+            actor_commitment | position | positions, versions, search texts and times of recording
+            business_anchor business_pull | * | anchor firms
+            business_answer | ask_on at | when firms and directors are asked
+            business_commitment_ask business_commitment_asked | * | when firms and directors are asked
+            business_commitment_result | commitment person at number | who recorded, convened or decided something
+            business_market_step | help_kind help_id at | the help that an export step cites
+            business_need | form person at | which form, task or rules a record came from
+            business_network business_network_event | at | positions, versions, search texts and times of recording
+            business_network_rules | meeting | the meeting that changed a network's rules
+            business_outcome | person at | who recorded, convened or decided something
+            business_question | * | open questions to firms
+            cluster_service | registered_at | positions, versions, search texts and times of recording
+            community_setting | changed_by changed_at | who recorded, convened or decided something
+            contribution | told_by | which form, task or rules a record came from
+            council_agenda_paper council_agenda_proposal council_named_agenda council_usual_agenda | * | agendas of unfinished sessions
+            council_body | demo created_at | positions, versions, search texts and times of recording
+            council_condition_motion council_review | * | motions about conditions
+            council_draft council_draft_comment council_draft_point council_draft_sharing council_draft_wording | * | draft minutes
+            council_item | search_title search_text hearing | whether a session has heard a matter
+            council_minutes | session corrects round | the links from minutes to their session, vote and corrected minutes
+            council_minutes_point council_minutes_series | * | the approval of minutes that waits for a session, and the counter of their numbers
+            council_opinion | ordinal | positions, versions, search texts and times of recording
+            council_opinion_request | phase | the phase of a consultation
+            council_phoned_vote | * | the notes of votes by phone
+            council_round_seat | ordinal | positions, versions, search texts and times of recording
+            council_rule | made_by made_at | who recorded, convened or decided something
+            council_seat | ordinal | positions, versions, search texts and times of recording
+            council_session | secretary_left | a session's notice, convener, length and departed secretary
+            council_session | notice convened_by minutes revision | a session's notice, convener, length and departed secretary
             council_session_apology council_session_guest council_session_remark | * | guests, apologies and remarks
-            council_session_hand | recorded_by at objection objected_at option | who wrote a hand down; the ballot is compared
-            council_session_point | place last presenter minutes | agendas
-            council_session_seat | ordinal stays | order, and who sat there in between
-            creation_arrival | phase brought_at item confirmation | answers that came from elsewhere
-            creation_arrival_milestone | minutes files | answers that came from elsewhere
-            creation_registration | deployment form_version | which form was filled in, which its entry tells
-            creation_reopening creation_rework | * | milestones that were reopened
-            encounter | times_asked person at | who convened it, which its entry tells
-            encounter_change encounter_meeting encounter_opinion | * | what was changed, who should meet whom, and whether firms were content
-            encounter_contact | person at | who wrote it down, which its entry tells
-            encounter_deal | question person at | who told it, which its entry tells
-            encounter_guest | answered_at who wish came marked_at unannounced | who comes for a firm, and who was seen at the door
-            enrolment | decision_table proposed | by which rules it was judged
-            inbox_entry | task process element form deployment form_version business_key grounds part_of | which step was answered
-            inbox_task | * | who has a step, and for when it is planned
-            initiative | demo version search_text | what is searched
-            initiative_direction | * | who directed before
-            inbox_comment | mentioned at | who was notified, and the order
-            initiative_plan_change | day_before at | the day that the change before it or the first plan told
-            initiative_settled | * | what became of open matters at the end
-            operation_action | position | order
-            operation_action_link | * | secret links of the owners of actions
-            operation_agreement operation_signature | at | order
-            operation_signature | evidence | which files belong to it; the files are compared
-            operation_appointment | recorded_at | order
-            operation_backing | * | what backs an initiative
-            operation_founding | opened_at | since when something could be founded
-            operation_paper | at | the day that a plan or report was given
-            operation_representation | mandate general_interest position meetings result evidence at | logged as form answers
-            operation_year | begun_at | order
-            organisation | name_key former_names named_by registered_at | how it is found, and how it was called before
-            organisation_identity | * | with which of two initiatives a firm identifies
-            person_access | has_password elsewhere | by what people sign in
-            project | version | order
-            project_group | * | working groups
-            project_sheet | gate at | where the project stood as it was asked about
-            project_stop | * | money that a condition stopped
-            publication_version | prepared_at decided_by | who decided on a page, which its entry tells
-            results_design | own cluster at | what was designed, which the answer of its step tells
+            council_session_hand | recorded_by at objection objected_at option | who recorded a hand, its option and objections to it
+            council_session_point | place last presenter minutes | a point's position, presenter and length
+            council_session_seat | ordinal stays | arrivals and departures during a session
+            creation_arrival | phase brought_at item confirmation | the imported answers and earlier minutes
+            creation_arrival_milestone | minutes files | the imported answers and earlier minutes
+            creation_registration | deployment form_version | which form, task or rules a record came from
+            creation_reopening creation_rework | * | reopened milestones
+            encounter | times_asked person at | who recorded, convened or decided something
+            encounter_change encounter_meeting encounter_opinion | * | changes to an event, and its guests' wishes and ratings
+            encounter_contact | person at | who recorded, convened or decided something
+            encounter_deal | question person at | who recorded, convened or decided something
+            encounter_guest | answered_at who wish came marked_at unannounced | who attended an event
+            enrolment | decision_table proposed | which form, task or rules a record came from
+            inbox_entry | task process element form deployment form_version business_key grounds part_of | which form, task or rules a record came from
+            inbox_task | * | assignees and planned dates of tasks
+            initiative | demo version search_text | positions, versions, search texts and times of recording
+            initiative_direction | * | former directors
+            inbox_comment | mentioned at | whom a comment mentions
+            initiative_plan_change | day_before at | the previous date of a rescheduled milestone
+            initiative_settled | * | what became of open matters at closing
+            operation_action | position | positions, versions, search texts and times of recording
+            operation_action_link | * | secret links
+            operation_agreement operation_signature | at | positions, versions, search texts and times of recording
+            operation_signature | evidence | which files belong to a signature
+            operation_appointment | recorded_at | positions, versions, search texts and times of recording
+            operation_backing | * | policies and programmes that back an initiative
+            operation_founding | opened_at | positions, versions, search texts and times of recording
+            operation_paper | at | positions, versions, search texts and times of recording
+            operation_representation | mandate general_interest position meetings result evidence at | the mandate, position, meetings, result
+            operation_year | begun_at | positions, versions, search texts and times of recording
+            organisation | name_key former_names named_by registered_at | former names
+            organisation_identity | * | the primary initiative of a firm
+            person_access | has_password elsewhere | connected external accounts
+            project | version | positions, versions, search texts and times of recording
+            project_group | * | working groups and their members
+            project_sheet | gate at | the gate at which a sheet was frozen
+            project_stop | * | money stopped by a condition
+            publication_version | prepared_at decided_by | who recorded, convened or decided something
+            results_design | own cluster at | the content of an evaluation design
             results_firm_value | * | values of single firms
-            results_late_measurement | * | what is still missing
-            results_measurement | series recorded_at corrects | order
-            results_series | begun_at | order
-            service_charge_change | at number | order
-            service_override | * | exceptions for free services
+            results_late_measurement | * | overdue measurements
+            results_measurement | series recorded_at corrects | which series a measurement belongs to and which one it corrects
+            results_series | begun_at | positions, versions, search texts and times of recording
+            service_charge_change | at number | positions, versions, search texts and times of recording
+            service_override | * | requests for a second free service
+            person | password_hash password_trusted_from | passwords
+            person | demo created_at version | positions, versions, search texts and times of recording
+            access_token | hash created_at last_used_at warned | the secret, last use and expiry reminder of an API token
             """;
+
+    /** Tables without earlier versions, with the words with which the manual lists them. A name can end with a wildcard. */
+    private static final String OTHER_TABLES =
+            """
+            actor_contact* | contacts
+            actor_consent_link calendar_address password_link sign_in_link | secret links
+            actor_import* spreadsheet_* | uploaded lists of organisations
+            council_sealed_vote | secret ballots while their vote is open
+            inbox_draft inbox_start_draft | drafts of forms
+            inbox_audience inbox_former_audience | assignees and planned dates of tasks
+            inbox_notice* inbox_saved_filter notification_* | notifications and personal preferences
+            integration_* | webhooks
+            invitation | invitations
+            newcomer | people who wait to be let in
+            passkey | passkeys
+            person_account* | connected external accounts
+            publication_neighbour | links to other communities
+            spring_session* sign_in_tries | browser sessions and sign-in attempts
+            demo_part idempotency_key inbox_completion | queues, caches and counters
+            contribution_due council_vote_asked results_next_measurement service_charge_due | queues, caches and counters
+            keeping_gone portfolio_clue* program_version | queues, caches and counters
+            engine_external_attempt engine_incident modelling_bulk_* | incidents, attempts of workers and bulk migration runs
+            organisation_alike organisation_uncompared | suggested duplicates of organisations
+            upkeep_alarms_put_away | notifications and personal preferences
+            """;
+
+    @Test
+    void the_manual_names_each_exception() throws IOException {
+        String manual = Files.readString(Path.of("src/docs/auditing.md"));
+        String exceptions =
+                manual.substring(manual.indexOf("| not compared |"), manual.indexOf("### Data from earlier versions"));
+
+        assertThat(Stream.concat(lines(LEFT_OUT), lines(OTHER_TABLES)).map(it -> it[it.length - 1]))
+                .isNotEmpty()
+                .filteredOn(it -> !exceptions.contains(it))
+                .as("exceptions that auditing.md does not name")
+                .isEmpty();
+    }
+
+    /** The audit log, the process history and the list of early roles have checks of their own. */
+    @Test
+    void each_other_table_is_a_listed_exception() throws SQLException {
+        String listed = lines(OTHER_TABLES)
+                .map(it -> it[0].replace(" ", "|").replace("*", ".*"))
+                .collect(Collectors.joining("|"));
+
+        assertThat(query(
+                        """
+                        SELECT t.relname FROM pg_class t
+                        WHERE t.relnamespace = 'public'::regnamespace AND t.relkind = 'r'
+                          AND t.relname !~ '^(act_|audit_|engine_kept_|flyway|past_|person_role_untold)' AND NOT (%s)
+                        """
+                                .formatted(OF_RECORDS)))
+                .isNotEmpty()
+                .filteredOn(it -> !it.matches(listed))
+                .isEmpty();
+    }
 
     @Test
     void each_column_of_a_record_is_compared_or_left_out_for_a_reason() throws SQLException {
@@ -214,23 +286,27 @@ public class ComparedColumnsTest {
         return text.lines().map(it -> it.strip().split(" *\\| *"));
     }
 
-    /** Of tables that can be read as they stood, without what a row is found by. */
+    /** The columns of the tables of records, without those that identify a row. */
     private static List<String> columns() throws SQLException {
-        List<String> columns = new ArrayList<>();
+        return query(
+                """
+                SELECT t.relname || '.' || a.attname FROM pg_class t JOIN pg_attribute a ON a.attrelid = t.oid
+                WHERE t.relnamespace = 'public'::regnamespace AND t.relkind = 'r' AND a.attnum > 0
+                  AND NOT a.attisdropped AND a.attname NOT IN ('id', 'initiative', 'row_since') AND (%s)
+                  AND NOT EXISTS (
+                    SELECT 1 FROM pg_index i WHERE i.indrelid = t.oid AND i.indisprimary AND a.attnum = ANY (i.indkey))
+                """
+                        .formatted(OF_RECORDS));
+    }
+
+    private static List<String> query(String sql) throws SQLException {
+        List<String> values = new ArrayList<>();
         try (Connection owner = TestPostgres.fresh().asOwner();
-                ResultSet found = owner.createStatement()
-                        .executeQuery(
-                                """
-                                SELECT t.relname || '.' || a.attname FROM pg_class t JOIN pg_attribute a ON a.attrelid = t.oid
-                                WHERE t.relnamespace = 'public'::regnamespace AND t.relkind = 'r' AND a.attnum > 0 AND NOT a.attisdropped
-                                  AND a.attname NOT IN ('id', 'initiative', 'row_since')
-                                  AND EXISTS (SELECT 1 FROM pg_attribute s WHERE s.attrelid = t.oid AND s.attname = 'row_since')
-                                  AND NOT EXISTS (SELECT 1 FROM pg_index i WHERE i.indrelid = t.oid AND i.indisprimary AND a.attnum = ANY (i.indkey))
-                                """)) {
+                ResultSet found = owner.createStatement().executeQuery(sql)) {
             while (found.next()) {
-                columns.add(found.getString(1));
+                values.add(found.getString(1));
             }
         }
-        return columns;
+        return values;
     }
 }

@@ -1,6 +1,7 @@
 package org.hito.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.groups.Tuple.tuple;
 
 import java.sql.Connection;
@@ -23,6 +24,7 @@ import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
 import org.hito.testing.TestPostgres;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -97,6 +99,79 @@ class PersonRecordsTest {
         call(person, "Otro " + mark);
         assertThat(differences(person)).extracting(Difference::trail).containsExactly("Luis " + mark);
         call(person, "Luis " + mark);
+    }
+
+    @Test
+    void aForgedMailAddressIsReported() {
+        String first = "first." + mark + "@example.org";
+        UUID person = community.as(admin, () -> register.add(new NewPerson("p" + mark, "Ana", first, Set.of())));
+        mustReportForgedAddress(person, first);
+
+        change(person, new Change(null, "second." + first, null, null, null));
+        mustReportForgedAddress(person, "second." + first);
+
+        change(person, new Change(null, "", null, null, null));
+        mustReportForgedAddress(person, null);
+    }
+
+    @Test
+    void theAddressOfAnAccountFromAProviderIsCompared(@Autowired PeopleByRule byRule) {
+        String address = "provided." + mark + "@example.org";
+        UUID person = scene.inTransaction(() -> community.as(admin, () -> byRule.open(mark, "Eva", address)))
+                .id();
+        mustReportForgedAddress(person, address);
+    }
+
+    @Test
+    void aFirmUserHasNoRolesAndTheAddressIsLoggedOnlyAfterLeavingTheFirm() {
+        String firm = "Hilos " + mark;
+        String address = "firm." + mark + "@example.org";
+        community.takesPart(scene.registered().initiative(), firm, ActorKind.FIRM);
+        UUID person = added("Luis Paz " + mark);
+        change(person, new Change(null, null, null, null, firm));
+        change(person, new Change(null, address, null, null, null));
+        assertThat(differences(person)).isEmpty();
+        assertThat(entriesWith(address)).isEmpty();
+        assertThatThrownBy(() -> change(person, new Change(null, null, Set.of(Role.DIRECTOR), null, null)))
+                .isInstanceOf(FieldsRefused.class);
+
+        change(person, new Change(null, null, null, null, ""));
+        mustReportForgedAddress(person, address);
+    }
+
+    @Test
+    void erasureRemovesCurrentAndFormerAddressesFromTheLog() {
+        String former = "former." + mark + "@example.org";
+        String current = "current." + mark + "@example.org";
+        UUID person = community.as(admin, () -> register.add(new NewPerson("p" + mark, "Ana", former, Set.of())));
+        change(person, new Change(null, current, null, null, null));
+        assertThat(entriesWith(former)).hasSize(2);
+
+        community.run(
+                admin,
+                () -> runner.run(ErasePerson.class, Target.of(person), new ErasePerson.Reason(Ground.REQUEST.name())));
+
+        assertThat(entriesWith(former)).isEmpty();
+        assertThat(entriesWith(current)).isEmpty();
+        assertThat(differences(person)).isEmpty();
+    }
+
+    private void mustReportForgedAddress(UUID person, @Nullable String address) {
+        assertThat(differences(person)).isEmpty();
+        String update = "UPDATE person SET email = ? WHERE id = ?";
+        jdbc.sql(update).params("forged@example.org", person).update();
+        List<Difference> found = differences(person);
+        jdbc.sql(update).param(address).param(person).update();
+        assertThat(found)
+                .extracting(Difference::field, Difference::trail, Difference::table)
+                .containsExactly(tuple("email", address, "forged@example.org"));
+    }
+
+    private List<Long> entriesWith(String text) {
+        return jdbc.sql("SELECT seq FROM audit_value WHERE position(? IN data) > 0")
+                .param(text)
+                .query(Long.class)
+                .list();
     }
 
     /** One plain word could mean anybody, and stays in texts; so does a name that is part of a longer one, which stays whole. */

@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.hito.assurance.proof.UnpackedProof;
+import org.hito.audit.RecordCheck;
 import org.hito.council.condition.ConditionLapsed;
 import org.hito.council.item.ItemKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
@@ -484,6 +486,47 @@ class ProjectJourneyTest extends InitiativeJourney {
                         .path("items")
                         .findValuesAsString("recordedBy"))
                 .containsExactly("professional", "professional", "professional");
+    }
+
+    @Test
+    void theExpensesOfAProjectWarnOfAForgedPayee(@Autowired JdbcTemplate database, @Autowired RecordCheck check) {
+        String id = propose("director", Map.of("screeningCost", of(1_000)));
+        String other = propose();
+        decide(id, "GO");
+        spend(id, Map.of("amount", 300)).must(201);
+        String update = "UPDATE project_spending SET payee = ? WHERE project = ?::uuid";
+
+        database.update(update, "Otra", id);
+        try {
+            assertThat(check.on("/projects/" + id)).isNotEmpty();
+            assertThat(expensesWarn(id)).isTrue();
+            assertThat(expensesWarn(other)).isFalse();
+        } finally {
+            database.update(update, "Universidad", id);
+            check.on("/projects/" + id);
+        }
+        assertThat(expensesWarn(id)).isFalse();
+    }
+
+    private boolean expensesWarn(String project) {
+        return client.get("director", "/api/projects/" + project + "/spendings")
+                .must(200)
+                .body()
+                .has("integrityWarning");
+    }
+
+    @Test
+    void aGroupOpensNoProjectToAMemberWhoHasBecomeAnAdministrator(@Autowired JdbcTemplate database) {
+        String id = propose("advisor9", Map.of("group", of(player.group(initiative, "advisor9"))));
+        UUID member = database.queryForObject("SELECT id FROM person WHERE username = 'advisor9'", UUID.class);
+
+        database.update("INSERT INTO person_role (person, role) VALUES (?, 'ADMINISTRATOR')", member);
+        try {
+            assertThat(status("advisor9", id)).isEqualTo(404);
+        } finally {
+            database.update("DELETE FROM person_role WHERE person = ?", member);
+        }
+        assertThat(status("advisor9", id)).isEqualTo(200);
     }
 
     @Test

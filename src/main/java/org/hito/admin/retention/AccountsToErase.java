@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.hito.audit.ErasedWords;
 import org.hito.identity.ForgetPerson;
 import org.hito.identity.erasure.ErasablePeople;
 import org.hito.identity.erasure.KeptFor;
@@ -39,10 +40,32 @@ class AccountsToErase implements ErasablePeople {
         return people.known(id)
                 .map(it -> new Known(
                         it.displayName(),
-                        Stream.of(it.email(), it.username())
+                        Stream.concat(Stream.of(it.email(), it.username()), loggedAddresses(id).stream())
                                 .filter(Objects::nonNull)
+                                .distinct()
                                 .toList(),
                         List.of(id)));
+    }
+
+    /** The audit log also has the person's former mail addresses. */
+    private List<String> loggedAddresses(UUID id) {
+        return jdbc.sql(
+                        """
+                        SELECT DISTINCT address
+                        FROM audit_entry e JOIN audit_value v USING (stream, seq), audit_readable(v.data) d,
+                          unnest(CASE WHEN e.event = 'identity.person-changed'
+                            THEN ARRAY[d #>> '{email,before}', d #>> '{email,after}']
+                            ELSE ARRAY[d ->> 'email'] END) address
+                        WHERE e.stream = 'system' AND position(:id IN v.data) > 0 AND d ->> 'person' = :id
+                          AND e.event IN ('identity.person-added', 'identity.first-administrator-made',
+                            'identity.address-recorded', 'identity.person-changed')
+                          AND position(:mark IN address) = 0
+                        ORDER BY address
+                        """)
+                .param("id", id.toString())
+                .param("mark", ErasedWords.MARK)
+                .query(String.class)
+                .list();
     }
 
     @Override

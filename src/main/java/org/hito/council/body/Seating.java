@@ -82,7 +82,7 @@ class Seating implements SubjectLoader<SeatContext> {
         return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
     }
 
-    /** Administrators and auditors sit in no body, and nobody from a day that has not come. */
+    /** Administrators, auditors and firm accounts sit in no body, and nobody from a day that has not come. */
     void mustBeEligible(UUID id, LocalDate since, LocalDate today) {
         PersonView person = people.find(id).orElseThrow(() -> new BadInput("problem.person-unknown"));
         if (person.erased()) {
@@ -90,6 +90,9 @@ class Seating implements SubjectLoader<SeatContext> {
         }
         if (person.has(Role.ADMINISTRATOR) || person.has(Role.AUDITOR)) {
             throw new StateMoved("problem.never-votes", person.displayName());
+        }
+        if (person.organisation() != null) {
+            throw new StateMoved("problem.firm-account-has-no-seat", person.displayName());
         }
         if (since.isAfter(today)) {
             throw new BadInput("problem.tenure-in-future");

@@ -29,6 +29,13 @@ public class WorkingGroups implements GroupsOfPerson {
             FROM project_group g
             """;
 
+    /** The memberships that count. That of an administrator or auditor has no effect while they have the role. */
+    private static final String MEMBERSHIPS =
+            """
+            (SELECT * FROM project_group_member m WHERE NOT EXISTS (
+              SELECT 1 FROM person_role_view r WHERE r.person = m.person AND r.role IN ('ADMINISTRATOR', 'AUDITOR'))) m
+            """;
+
     private final JdbcClient jdbc;
     private final Past past;
 
@@ -65,7 +72,7 @@ public class WorkingGroups implements GroupsOfPerson {
     @Override
     public List<UUID> groupsOf(UUID person) {
         return past.now(() -> ReadOnce.read(
-                new GroupsOf(person), () -> jdbc.sql("SELECT working_group FROM project_group_member WHERE person = ?")
+                new GroupsOf(person), () -> jdbc.sql("SELECT working_group FROM " + MEMBERSHIPS + " WHERE person = ?")
                         .param(person)
                         .query(UUID.class)
                         .list()));
@@ -90,7 +97,7 @@ public class WorkingGroups implements GroupsOfPerson {
     PageOf<WorkingGroup> ofPerson(UUID person, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
         List<WorkingGroup> rows = jdbc.sql(GROUPS
-                        + " WHERE g.id IN (SELECT working_group FROM project_group_member WHERE person = :person)"
+                        + " WHERE g.id IN (SELECT working_group FROM " + MEMBERSHIPS + " WHERE person = :person)"
                         + (cursor == null ? "" : " AND (g.theme, g.id) > (:theme, :id)")
                         + " ORDER BY g.theme, g.id LIMIT :rows")
                 .param("person", person)

@@ -1,6 +1,7 @@
 package org.hito.council.round;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.patch;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
@@ -17,15 +18,23 @@ import org.hito.council.round.CouncilScene.Before;
 import org.hito.council.rule.Rules;
 import org.hito.council.rule.Vote;
 import org.hito.council.session.SessionClient;
+import org.hito.creation.phase.CreationScene;
+import org.hito.identity.PeopleByRule;
+import org.hito.identity.Role;
+import org.hito.organisation.register.ActorKind;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.MovableClock;
+import org.hito.testing.Community;
 import org.hito.testing.CouncilCommands;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionTemplate;
 
 @HitoTest
 class SeatChangeDuringVoteTest {
@@ -55,6 +64,9 @@ class SeatChangeDuringVoteTest {
 
     @Autowired
     JdbcClient jdbc;
+
+    @Autowired
+    TransactionTemplate transaction;
 
     private Before council;
     private String round;
@@ -169,13 +181,54 @@ class SeatChangeDuringVoteTest {
         assertThat(client.tasks(substitute)).isEmpty();
     }
 
-    @Test
-    void a_member_who_becomes_an_auditor_does_not_vote() {
+    @ParameterizedTest
+    @EnumSource(names = {"ADMINISTRATOR", "AUDITOR"})
+    void a_seat_must_be_vacated_before_its_holder_gets_a_non_voting_role(Role role, @Autowired PeopleByRule rules) {
         UUID member = council.members().get(1);
-        client.ok(council.admin(), patch("/api/people/" + member), "{\"roles\":[\"AUDITOR\"]}");
+        UUID substitute = scene.person("substitute", "PROFESSIONAL");
+        scene.run(
+                council.admin(),
+                () -> councils.giveSubstitute(council.seats().get(2), substitute, calendar.today(), null));
+        String roles = "{\"roles\":[\"" + role + "\"]}";
 
-        ballot(403, member);
-        assertThat(scene.last(council).tally().cast()).isZero();
+        for (UUID seated : List.of(member, substitute)) {
+            assertThat(client.refused(422, council.admin(), patch("/api/people/" + seated), roles))
+                    .contains("Retírela primero del puesto");
+            scene.run(council.admin(), () -> transaction.executeWithoutResult(status -> assertThat(
+                            rules.follow(seated, Map.of(), Map.of(role, "groups=staff")))
+                    .isEmpty()));
+        }
+
+        scene.run(council.admin(), () -> councils.vacate(council.seats().get(1)));
+        client.ok(council.admin(), patch("/api/people/" + member), roles);
+    }
+
+    @Test
+    void a_member_whom_an_earlier_release_made_an_auditor_does_not_vote() {
+        UUID member = council.members().get(1);
+        jdbc.sql("INSERT INTO person_role (person, role) VALUES (?, 'AUDITOR')")
+                .param(member)
+                .update();
+        try {
+            client.ok(council.admin(), patch("/api/people/" + member), "{\"roles\":[\"AUDITOR\"]}");
+            ballot(403, member);
+            assertThat(scene.last(council).tally().cast()).isZero();
+        } finally {
+            jdbc.sql("DELETE FROM person_role WHERE person = ?").param(member).update();
+        }
+    }
+
+    @Test
+    void a_firm_account_gets_no_seat(@Autowired Community community, @Autowired CreationScene creation) {
+        String firm = "Telas " + UUID.randomUUID();
+        community.takesPart(creation.registered().initiative(), firm, ActorKind.FIRM);
+        UUID account = community.person("firm-user", null);
+        client.ok(council.admin(), patch("/api/people/" + account), "{\"firm\":\"" + firm + "\"}");
+
+        assertThatThrownBy(() -> scene.run(
+                        council.admin(),
+                        () -> councils.giveSubstitute(council.seats().get(2), account, calendar.today(), null)))
+                .hasMessageContaining("firm-account-has-no-seat");
     }
 
     @Test
