@@ -34,7 +34,8 @@ class IgnoredParameterDescription implements GlobalOpenApiCustomizer {
         components.addSchemas(
                 WARNING,
                 new ObjectSchema()
-                        .addProperty("code", new StringSchema().description("IGNORED_PARAMETER; more may be added"))
+                        .addProperty(
+                                "code", new StringSchema().description("Such as IGNORED_PARAMETER or ABOVE_PLEDGE"))
                         .addProperty("text", new StringSchema())
                         .required(List.of("code", "text")));
         document.getPaths().forEach((path, item) -> item.readOperationsMap().forEach((method, operation) -> {
@@ -65,7 +66,7 @@ class IgnoredParameterDescription implements GlobalOpenApiCustomizer {
                     ApiWarning.FIELD,
                     new ArraySchema()
                             .items(new JsonSchema().$ref(WARNING))
-                            .description("Present if a query parameter was ignored"));
+                            .description("Present if a query parameter was ignored or a value is implausible"));
         }
     }
 }

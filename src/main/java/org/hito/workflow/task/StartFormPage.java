@@ -7,8 +7,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.hito.command.Confirmation;
 import org.hito.command.FormVersion;
 import org.hito.form.FieldError;
@@ -16,6 +18,7 @@ import org.hito.form.FormBody;
 import org.hito.form.FormData;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
+import org.hito.platform.Doubts;
 import org.hito.platform.ProblemException;
 import org.hito.platform.idempotency.Idempotency;
 import org.hito.workflow.task.TaskForms.Handed;
@@ -268,15 +271,14 @@ public class StartFormPage {
         if ("draft".equals(action)) {
             return again(around);
         }
-        List<String> warnings =
-                around.warnings().apply(data).stream().map(Around.Warning::text).toList();
+        List<Around.Warning> expected = around.warnings().apply(data);
         // the button that everybody presses is no answer to a question
-        boolean answered =
-                "anyway".equals(action) && typed.getOrDefault(WARNED, List.of()).containsAll(warnings);
-        boolean asks = !warnings.isEmpty() && !answered;
+        List<String> confirmed = "anyway".equals(action) ? typed.getOrDefault(WARNED, List.of()) : List.of();
+        BooleanSupplier asks =
+                () -> Stream.concat(expected.stream(), doubts()).anyMatch(it -> !confirmed.contains(it.text()));
         String next = Objects.requireNonNull(transaction.execute(status -> {
             String there = act.apply(data);
-            if (asks || question != null) {
+            if (asks.getAsBoolean() || question != null) {
                 // nobody is asked whether to go on with what is refused afterwards
                 status.setRollbackOnly();
             } else {
@@ -284,12 +286,17 @@ public class StartFormPage {
             }
             return there;
         }));
-        if (asks) {
+        if (asks.getAsBoolean()) {
             return edited(around, handed, typed, List.of(), model);
         }
         return question == null
                 ? next
                 : new Confirmation(question, around.about(), around.path(), around.path(), typed).show(model);
+    }
+
+    /** What the command found implausible when it ran. */
+    private static Stream<Around.Warning> doubts() {
+        return Doubts.raised().stream().map(it -> new Around.Warning(it.text(), null, null));
     }
 
     /** The user now sees the other change, so the form and its draft move to the current version. */
@@ -349,7 +356,7 @@ public class StartFormPage {
                 "warnings",
                 model.containsAttribute("refused")
                         ? List.of()
-                        : around.warnings().apply(data).stream()
+                        : Stream.concat(around.warnings().apply(data).stream(), doubts())
                                 .filter(it -> it.beside(errors))
                                 .toList());
         model.addAttribute("mends", !errors.isEmpty());

@@ -1,8 +1,10 @@
 package org.hito.platform.web;
 
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.List;
 import org.hito.platform.ApiWarning;
+import org.hito.platform.Doubts;
 import org.hito.platform.WithoutWarnings;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -22,15 +24,15 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Adds a warning to the JSON response for each parameter that {@link UnknownParameters} has reported. */
+/** Adds a warning to the JSON response for each of the {@link Doubts}, and for each parameter that {@link UnknownParameters} has reported. */
 @ControllerAdvice
 @Order(-1) // before other advice turns the record into a JSON tree
-class IgnoredParameterWarnings implements ResponseBodyAdvice<Object> {
+class ResponseWarnings implements ResponseBodyAdvice<Object> {
 
     private final JsonMapper json;
     private final MessageSource texts;
 
-    IgnoredParameterWarnings(JsonMapper json, MessageSource texts) {
+    ResponseWarnings(JsonMapper json, MessageSource texts) {
         this.json = json;
         this.texts = texts;
     }
@@ -48,8 +50,13 @@ class IgnoredParameterWarnings implements ResponseBodyAdvice<Object> {
             Class<? extends HttpMessageConverter<?>> converter,
             ServerHttpRequest request,
             ServerHttpResponse response) {
-        List<?> ignored = UnknownParameters.ignored(request);
-        if (ignored.isEmpty()
+        List<ApiWarning> warnings = new ArrayList<>(Doubts.raised());
+        for (Object name : UnknownParameters.ignored(request)) {
+            String text =
+                    texts.getMessage("problem.parameter-ignored", new Object[] {name}, LocaleContextHolder.getLocale());
+            warnings.add(new ApiWarning("IGNORED_PARAMETER", text));
+        }
+        if (warnings.isEmpty()
                 || !(body instanceof Record)
                 || body.getClass().isAnnotationPresent(WithoutWarnings.class)) {
             return body;
@@ -60,12 +67,9 @@ class IgnoredParameterWarnings implements ResponseBodyAdvice<Object> {
         if (!(tree instanceof ObjectNode object) || !conversions.canConvert(ApiWarning.class, warningType)) {
             return body;
         }
-        for (Object name : ignored) {
-            String text =
-                    texts.getMessage("problem.parameter-ignored", new Object[] {name}, LocaleContextHolder.getLocale());
-            JsonNode warning =
-                    json.valueToTree(conversions.convert(new ApiWarning("IGNORED_PARAMETER", text), warningType));
-            object.withArrayProperty(ApiWarning.FIELD).add(warning);
+        for (ApiWarning warning : warnings) {
+            JsonNode converted = json.valueToTree(conversions.convert(warning, warningType));
+            object.withArrayProperty(ApiWarning.FIELD).add(converted);
         }
         return object;
     }
