@@ -34,4 +34,16 @@ public class FormInvalid extends InvalidData {
                 .findFirst()
                 .orElse(form);
     }
+
+    /** The same errors, for a form in which a field has another key. */
+    public FormInvalid renamed(String key, String other) {
+        return new FormInvalid(
+                form,
+                fieldErrors.stream()
+                        .map(it -> it.field().equals(key) ? new FieldError(other, it.code(), it.args()) : it)
+                        .toList(),
+                errors().stream()
+                        .map(it -> it.field().equals(key) ? new Error(other, it.code(), it.message()) : it)
+                        .toList());
+    }
 }

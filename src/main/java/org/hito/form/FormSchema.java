@@ -198,6 +198,13 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
+    /** The same form for correcting stored values. It has no introduction, and accepts a stored value that is empty or too long. */
+    public FormSchema correcting(ObjectNode stored) {
+        ObjectNode copy = json();
+        SchemaEdits.accept((ArrayNode) copy.path("components"), stored);
+        return new FormSchema(module, copy);
+    }
+
     private static void remove(JsonNode parent, JsonNode field) {
         if (parent.path("components") instanceof ArrayNode children) {
             children.removeIf(field::equals);

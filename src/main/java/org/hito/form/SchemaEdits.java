@@ -131,4 +131,23 @@ final class SchemaEdits {
         String key = key(component);
         return key.isEmpty() ? prefix : prefix + key + ".";
     }
+
+    /** Removes the plain texts, and relaxes the rules that the stored values would break. */
+    static void accept(ArrayNode components, ObjectNode stored) {
+        components.removeIf(it -> it.path("type").asString("").equals("text"));
+        for (JsonNode component : components) {
+            JsonNode value = stored.path(component.path("key").asString(""));
+            if (component.path("validate") instanceof ObjectNode rules) {
+                if (value.isMissingNode() || value.isNull()) {
+                    rules.remove("required");
+                } else if (value.isString() && rules.has("maxLength")) {
+                    rules.put(
+                            "maxLength",
+                            Math.max(
+                                    rules.path("maxLength").asInt(),
+                                    value.asString().length()));
+                }
+            }
+        }
+    }
 }

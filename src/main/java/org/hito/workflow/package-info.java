@@ -4,18 +4,19 @@
  */
 @ApplicationModule(
         allowedDependencies = {
+            "annulment",
             "audit",
             "audit :: *",
             "command",
             "document",
             "document :: *",
-            "spreadsheet :: *",
             "form",
             "form :: *",
             "identity",
             "identity :: *",
             "initiative",
-            "platform"
+            "platform",
+            "spreadsheet :: *"
         })
 @Tables(owned = {"act_*", "engine_*", "inbox_*"})
 @ApiTag(ApiSubject.TASKS)

@@ -22,6 +22,7 @@ public enum ApiSubject {
     ORGANISATIONS("Organisations", "The register of organisations (actors), their contacts and enrolments."),
     FIRMS("Firms", "Needs, services, charges, business encounters and networks of firms."),
     PUBLICATION("Publication", "Public pages of initiatives, and other communities."),
+    CORRECTIONS("Corrections", "Correcting and annulling records that were entered by mistake."),
     AUDIT("Audit", "The audit log, its verification, proofs and findings."),
     MODELS("Models", "Process models, their releases and the migration of initiatives."),
     NOTIFICATIONS("Notifications", "Mail preferences and the mail queue."),

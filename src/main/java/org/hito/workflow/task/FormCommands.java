@@ -11,6 +11,7 @@ import org.hito.command.SentForm;
 import org.hito.command.Target;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.ResponseEntity;
@@ -42,6 +43,11 @@ public class FormCommands {
 
     public <S, R> R submit(Class<? extends FormCommand<S, R>> type, Target target, ObjectNode data) {
         return submit(commands.definition(type), target, new SentForm(data, null), (subject, result) -> result);
+    }
+
+    /** The answers to a form that another kind of command has prepared. */
+    public FormInput input(TaskForms.Handed form, ObjectNode answers, UUID initiative) {
+        return new FormInput(submission, form, answers, initiative, Permission::granted);
     }
 
     <S, R> ResponseEntity<Object> respond(CommandDefinition<S, R> definition, Target target, SentForm sent) {

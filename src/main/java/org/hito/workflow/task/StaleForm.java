@@ -36,7 +36,7 @@ public final class StaleForm extends RuntimeException {
     }
 
     /** Compares the request's {@link FormVersion}, if it has one, with a form that was loaded under the record's lock. */
-    public static void reject(TaskForms.Handed current, ObjectNode typed, ChangeLog log) {
+    public static void reject(TaskForms.Handed current, ObjectNode typed, @Nullable ChangeLog log) {
         detect(current, typed, log).ifPresent(stale -> {
             throw stale;
         });

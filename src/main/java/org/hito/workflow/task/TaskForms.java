@@ -264,7 +264,7 @@ public class TaskForms {
     }
 
     /** The newest version of a command's form, with its initial data and options. */
-    Handed blank(String formId, FormPrefill prefill, @Nullable UUID about) {
+    public Handed blank(String formId, FormPrefill prefill, @Nullable UUID about) {
         return handed(forms.latest(formId), prefill, json.createObjectNode(), null, new Topic(about, null), NOTHING);
     }
 

@@ -1,0 +1,39 @@
+package org.hito.annulment;
+
+import java.util.UUID;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+
+/**
+ * A type of record that can be annulled. A bean of this type gets the page and the API route {@code /records/<type>/<id>/annul}.
+ * The text {@code annul.effect.<type>} explains the effect on that page.
+ *
+ * @param <R> the record
+ */
+public interface Annullable<R> {
+
+    /** The permanent name in the API and in the table {@code annulment}. */
+    String type();
+
+    /** Also finds an annulled record. Throws {@link NotFound} if it does not exist or the current user may not see it. */
+    R find(UUID id);
+
+    /** Like {@link #find}, but keeps out other changes until the transaction ends. */
+    R lock(UUID id);
+
+    /** What identifies the record for the current user, in one line. */
+    String title(R record);
+
+    /** The page that shows the record, also after its annulment. */
+    String page(R record);
+
+    /** Whether the current user may annul or correct the record. */
+    Permission permission(R record);
+
+    /** Throws {@link DependentRecords} if other records depend on this one. Otherwise it calls {@link Annulments#add}. */
+    void annul(R record, String grounds);
+
+    default boolean correctable() {
+        return false;
+    }
+}

@@ -1,0 +1,116 @@
+package org.hito.annulment;
+
+import java.sql.Timestamp;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.audit.Comparison;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.audit.record.TrailedRows;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Stores annulments with their audit entries. The annulled row itself is never changed, so its own comparison stays true. */
+@Component
+public class Annulments {
+
+    /** The name of the comparisons of annulments. */
+    public static final String COMPARISON = "annulment";
+
+    private static final String RECORD = "annulled";
+    private static final Rows<Annulment> ROW = Rows.of(Annulment.class);
+
+    private final JdbcClient jdbc;
+    private final Trail trail;
+    private final CurrentActor currentActor;
+    private final Clock clock;
+
+    Annulments(JdbcClient jdbc, Trail trail, CurrentActor currentActor, Clock clock) {
+        this.jdbc = jdbc;
+        this.trail = trail;
+        this.currentActor = currentActor;
+        this.clock = clock;
+    }
+
+    /** An SQL condition that the record with the id in this column is not annulled. */
+    public static String notAnnulled(String type, String column) {
+        return "(SELECT true FROM annulment gone WHERE gone.record = %s AND gone.type = '%s') IS NULL"
+                .formatted(column, type);
+    }
+
+    /**
+     * Compares the annulments of a type with their audit entries. The type's declaration adds it.
+     *
+     * @param page the page that warns of a difference, such as {@code /charges/{id}}
+     * @param field the audit field with the id of that page
+     * @param records SQL that selects {@code id}, and the id of the page as {@code page}, for each record
+     */
+    public static Comparison comparison(
+            TrailedRows rows, String type, String event, String page, String field, String records) {
+        String query =
+                """
+                SELECT a.record AS annulled, a.initiative, r.page AS "%s", a.grounds, a.replaced_by AS "replacedBy",
+                  a.at AS "annulledAt", a.person AS actor
+                FROM annulment a JOIN (%s) r ON r.id = a.record WHERE a.type = '%s'
+                """
+                        .formatted(field, records, type);
+        return new Comparison(
+                COMPARISON,
+                Set.of(event),
+                List.of(RECORD, field),
+                List.of("grounds", "replacedBy", "annulledAt", Comparison.AUTHOR),
+                Comparison.Match.LAST,
+                rows.of(page, '"' + field + '"', query),
+                Comparison.Reading::unlessErased);
+    }
+
+    public Optional<Annulment> find(String type, UUID id) {
+        return jdbc.sql("SELECT *, record AS id FROM annulment WHERE record = ? AND type = ?")
+                .params(id, type)
+                .query(ROW)
+                .optional();
+    }
+
+    /** The annulment of the record that this one corrects. */
+    public Optional<Annulment> replacedBy(UUID id) {
+        return jdbc.sql("SELECT *, record AS id FROM annulment WHERE replaced_by = ?")
+                .param(id)
+                .query(ROW)
+                .optional();
+    }
+
+    /**
+     * Annuls a record.
+     *
+     * @param entry the type's own audit entry, to which the annulment is added. Its stream names the initiative
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void add(String type, UUID id, String grounds, @Nullable UUID replacedBy, TrailEntry entry) {
+        Instant now = clock.instant();
+        jdbc.sql(
+                        """
+                        INSERT INTO annulment (type, record, initiative, grounds, replaced_by, person, at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?)
+                        """)
+                .params(type, id)
+                .param(entry.stream().initiative().orElse(null))
+                .param(grounds)
+                .param(replacedBy)
+                .params(currentActor.person(), Timestamp.from(now))
+                .update();
+        trail.record(entry.with(RECORD, id.toString())
+                .with("grounds", grounds)
+                .with("replacedBy", Objects.toString(replacedBy, null))
+                .with("annulledAt", now.toString()));
+    }
+}

@@ -1,0 +1,59 @@
+package org.hito.annulment;
+
+import java.util.UUID;
+
+/** A record of any annullable type. */
+public final class AnyRecord {
+
+    /** Does something with a record whose Java type the caller does not know. */
+    public interface Action<T> {
+        <R> T on(Annullable<R> type, R record);
+    }
+
+    private record Typed<R>(Annullable<R> type, R record) {
+
+        <T> T apply(Action<T> action) {
+            return action.on(type, record);
+        }
+
+        void annul(String grounds) {
+            type.annul(record, grounds);
+        }
+    }
+
+    private final UUID id;
+    private final Typed<?> typed;
+
+    <R> AnyRecord(UUID id, Annullable<R> type, R record) {
+        this.id = id;
+        this.typed = new Typed<>(type, record);
+    }
+
+    public UUID id() {
+        return id;
+    }
+
+    public String type() {
+        return typed.type().type();
+    }
+
+    public String title() {
+        return apply(Annullable::title);
+    }
+
+    public String page() {
+        return apply(Annullable::page);
+    }
+
+    public boolean correctable() {
+        return typed.type().correctable();
+    }
+
+    void annul(String grounds) {
+        typed.annul(grounds);
+    }
+
+    public <T> T apply(Action<T> action) {
+        return typed.apply(action);
+    }
+}

@@ -1,0 +1,71 @@
+package org.hito.annulment;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Loads the record that the path variables {@code type} and {@code id} name. */
+@Component
+public class AnyRecords implements SubjectLoader<AnyRecord> {
+
+    private static final String NOT_FOUND = "problem.not-found";
+
+    private final ObjectProvider<Annullable<?>> types;
+    private final Annulments annulments;
+
+    AnyRecords(ObjectProvider<Annullable<?>> types, Annulments annulments) {
+        this.types = types;
+        this.annulments = annulments;
+    }
+
+    /** All annullable types, by name. */
+    public List<Annullable<?>> types() {
+        return types.stream().sorted(Comparator.comparing(Annullable::type)).toList();
+    }
+
+    @Override
+    public AnyRecord find(Target target) {
+        return load(type(target), target.id(NOT_FOUND), false);
+    }
+
+    @Override
+    public AnyRecord lock(Target target) {
+        return load(type(target), target.id(NOT_FOUND), true);
+    }
+
+    private Annullable<?> type(Target target) {
+        return types.stream()
+                .filter(it -> it.type().equals(target.text("type")))
+                .findFirst()
+                .orElseThrow(() -> new NotFound("problem.record-type-not-found"));
+    }
+
+    private static <R> AnyRecord load(Annullable<R> type, UUID id, boolean locked) {
+        return new AnyRecord(id, type, locked ? type.lock(id) : type.find(id));
+    }
+
+    /** The permission of the record's type. An annulled record is final. */
+    public Permission permission(AnyRecord record) {
+        Permission ofType = record.apply(Annullable::permission);
+        return ofType.unless(
+                annulments.find(record.type(), record.id()),
+                it -> StateMoved.slip(it.replacedBy() == null ? "problem.record-annulled" : "problem.record-replaced"));
+    }
+
+    @Override
+    public String page(AnyRecord record) {
+        return record.page();
+    }
+
+    @Override
+    public String title(AnyRecord record) {
+        return record.title();
+    }
+}

@@ -1,0 +1,12 @@
+/** Annuls records that were entered by mistake. A module makes its record type annullable with an {@code Annullable} bean. */
+@ApplicationModule(allowedDependencies = {"audit", "audit :: *", "command", "form", "platform"})
+@Tables(owned = "annulment", published = "annulment")
+@ApiTag(ApiSubject.CORRECTIONS)
+@NullMarked
+package org.hito.annulment;
+
+import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,72 @@
+package org.hito.annulment.web;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.Map;
+import org.hito.annulment.AnnulRecord;
+import org.hito.annulment.AnyRecord;
+import org.hito.annulment.AnyRecords;
+import org.hito.annulment.DependentRecords;
+import org.hito.command.Commands;
+import org.hito.command.Redirect;
+import org.hito.command.SentGrounds;
+import org.hito.command.Target;
+import org.hito.form.FormInvalid;
+import org.hito.platform.AfterRequest;
+import org.hito.platform.StateMoved;
+import org.hito.platform.past.TodayOnly;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** The page that asks for the reasons of an annulment, and lists the records that prevent it. */
+@Controller
+@RequestMapping("/records/{type}/{id}/annul")
+class AnnulmentPages {
+
+    private final AnyRecords records;
+    private final Commands commands;
+
+    AnnulmentPages(AnyRecords records, Commands commands) {
+        this.records = records;
+        this.commands = commands;
+    }
+
+    @GetMapping
+    @TodayOnly
+    String form(HttpServletRequest request, Model model) {
+        AnyRecord record = records.find(Target.of(request));
+        records.permission(record).require();
+        model.addAttribute("record", record);
+        return "annulment/annul";
+    }
+
+    @PostMapping
+    String annul(
+            @RequestParam(defaultValue = "") String grounds,
+            HttpServletRequest request,
+            HttpServletResponse response,
+            Model model,
+            RedirectAttributes flash) {
+        Target target = Target.of(request);
+        try {
+            commands.run(AnnulRecord.class, target, SentGrounds.of(grounds));
+            return new Redirect(records.find(target).page(), Map.of())
+                    .notice("annul.done")
+                    .send(flash);
+        } catch (FormInvalid invalid) {
+            response.setStatus(invalid.status().value());
+            model.addAttribute("error", invalid.errors().get(0).message());
+        } catch (DependentRecords | StateMoved refused) {
+            AfterRequest.told(refused);
+            response.setStatus(refused.status().value());
+            model.addAttribute("refused", refused);
+        }
+        model.addAttribute("grounds", grounds);
+        return form(request, model);
+    }
+}

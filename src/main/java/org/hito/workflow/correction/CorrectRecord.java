@@ -1,0 +1,139 @@
+package org.hito.workflow.correction;
+
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.annulment.Annullable;
+import org.hito.annulment.AnyRecord;
+import org.hito.annulment.AnyRecords;
+import org.hito.command.CommandRoute;
+import org.hito.command.Edit;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.form.FieldError;
+import org.hito.form.FormField;
+import org.hito.form.FormInvalid;
+import org.hito.form.FormSchema;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.StaleForm;
+import org.hito.workflow.task.TaskForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Corrects some fields of a record. The others keep their values, and the whole record is validated by its own form. */
+@CommandRoute(
+        name = "correct-record",
+        summary = "Correct the given fields of a record, with reasons",
+        page = "/records/{type}/{id}/correct",
+        customPage = true)
+public class CorrectRecord
+        implements InputCommand<AnyRecord, CorrectRecord.RecordCorrection, CorrectRecord.CorrectedRecord>,
+                Edit<AnyRecord> {
+
+    /** @param data the fields to change, by the keys of the record's form. Null clears a field */
+    public record RecordCorrection(@Nullable ObjectNode data, @Nullable String grounds) {}
+
+    /** @param id of the corrected record. For money it differs from the id in the request, whose entry is now annulled */
+    public record CorrectedRecord(String type, UUID id, String path) {}
+
+    /** A record's form as the page shows it, with the field for the reasons. */
+    public record CorrectionForm(TaskForms.Handed form, UUID initiative) {}
+
+    private record Stored<R>(Correctable<R> type, R record) {
+
+        static <R> Stored<?> of(Annullable<R> type, R record) {
+            return new Stored<>((Correctable<R>) type, record);
+        }
+
+        UUID initiative() {
+            return type.initiative(record);
+        }
+
+        TaskForms.Handed form() {
+            TaskForms.Handed form = type.form(record);
+            return form.offering(form.schema().correcting(form.initial()));
+        }
+
+        /** A read-only field takes its value from the form, and is an error if it is sent. */
+        ObjectNode overlay(TaskForms.Handed form, ObjectNode changes) {
+            Map<String, String> aliases = type.aliases(record);
+            ObjectNode data = form.initial().deepCopy();
+            form.schema().fields().stream().filter(FormField::readonly).forEach(it -> data.remove(it.key()));
+            changes.forEachEntry((key, value) -> data.set(aliases.getOrDefault(key, key), value));
+            return data.removeNulls();
+        }
+
+        CorrectedRecord correct(FormInput input, String grounds) {
+            UUID id = type.correct(record, input, grounds);
+            return new CorrectedRecord(type.type(), id, type.page(type.find(id)));
+        }
+    }
+
+    private static final String GROUNDS = "correctionGrounds";
+
+    private final AnyRecords records;
+    private final FormCommands forms;
+    private final MessageSource messages;
+
+    CorrectRecord(AnyRecords records, FormCommands forms, MessageSource messages) {
+        this.records = records;
+        this.forms = forms;
+        this.messages = messages;
+    }
+
+    @Override
+    public Permission permission(AnyRecord record) {
+        return records.permission(record)
+                .unless(!record.correctable(), () -> new StateMoved("problem.record-not-correctable"));
+    }
+
+    /** Throws unless the current user may correct the record. */
+    public CorrectionForm form(AnyRecord subject) {
+        permission(subject).require();
+        Stored<?> stored = subject.apply(Stored::of);
+        return new CorrectionForm(askingGrounds(stored.form()), stored.initiative());
+    }
+
+    /** Converts what the page has sent. A field that it left empty is cleared. */
+    public static RecordCorrection fromPage(TaskForms.Handed form, ObjectNode typed) {
+        ObjectNode data = typed.deepCopy();
+        FormField.flatten(form.schema().fields()).stream()
+                .filter(it -> it.hasKey() && !it.readonly() && !data.has(it.key()))
+                .forEach(it -> data.putNull(it.key()));
+        return new RecordCorrection(data, data.remove(GROUNDS).asString(""));
+    }
+
+    /** The page's name for the field {@code grounds}. */
+    public static FormInvalid onPage(FormInvalid invalid) {
+        return invalid.renamed("grounds", GROUNDS);
+    }
+
+    @Override
+    public CorrectedRecord execute(AnyRecord subject, RecordCorrection input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        ObjectNode changes = Objects.requireNonNullElseGet(input.data(), JsonNodeFactory.instance::objectNode);
+        if (changes.isEmpty()) {
+            check.add(FieldError.of("data", "required"));
+        }
+        check.validate();
+        Stored<?> stored = subject.apply(Stored::of);
+        TaskForms.Handed form = stored.form();
+        ObjectNode data = stored.overlay(form, changes);
+        StaleForm.reject(askingGrounds(form), data.deepCopy().put(GROUNDS, grounds), null);
+        return stored.correct(forms.input(form, data, stored.initiative()), grounds);
+    }
+
+    private TaskForms.Handed askingGrounds(TaskForms.Handed form) {
+        return form.asking(new FormSchema.AskedBeside(GROUNDS, text("part"), text("grounds"), text("help")));
+    }
+
+    private String text(String key) {
+        return messages.getMessage("correct." + key, null, LocaleContextHolder.getLocale());
+    }
+}

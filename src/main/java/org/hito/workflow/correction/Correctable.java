@@ -1,0 +1,33 @@
+package org.hito.workflow.correction;
+
+import java.util.Map;
+import java.util.UUID;
+import org.hito.annulment.Annullable;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.TaskForms;
+
+/**
+ * A type of record that can also be corrected, in the form with which it was entered. A bean of this type gets the page and the API
+ * route {@code /records/<type>/<id>/correct}.
+ */
+public interface Correctable<R> extends Annullable<R> {
+
+    /** The record's form, with the stored values as its initial data. */
+    TaskForms.Handed form(R record);
+
+    /** The initiative that owns the files in the form. */
+    UUID initiative(R record);
+
+    /** Validates the input and stores it. Returns the id of the corrected record, which is a new one if the old one is annulled. */
+    UUID correct(R record, FormInput input, String grounds);
+
+    /** Other names that the API accepts for fields of the form. */
+    default Map<String, String> aliases(R record) {
+        return Map.of();
+    }
+
+    @Override
+    default boolean correctable() {
+        return true;
+    }
+}

@@ -1,0 +1,90 @@
+package org.hito.workflow.correction.web;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.Map;
+import org.hito.annulment.AnyRecord;
+import org.hito.annulment.AnyRecords;
+import org.hito.command.Commands;
+import org.hito.command.NotACommand;
+import org.hito.command.Redirect;
+import org.hito.command.Target;
+import org.hito.form.FormInvalid;
+import org.hito.platform.past.TodayOnly;
+import org.hito.workflow.correction.CorrectRecord;
+import org.hito.workflow.correction.CorrectRecord.CorrectionForm;
+import org.hito.workflow.task.StartFormPage;
+import org.hito.workflow.task.StartFormPage.Around;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.context.request.NativeWebRequest;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** The page on which a record is corrected: its own form with the stored values, and the reasons. */
+@Controller
+@RequestMapping("/records/{type}/{id}/correct")
+class RecordCorrectionPages {
+
+    private final AnyRecords records;
+    private final CorrectRecord correction;
+    private final Commands commands;
+    private final StartFormPage page;
+
+    RecordCorrectionPages(AnyRecords records, CorrectRecord correction, Commands commands, StartFormPage page) {
+        this.records = records;
+        this.correction = correction;
+        this.commands = commands;
+        this.page = page;
+    }
+
+    @GetMapping
+    @TodayOnly
+    String form(HttpServletRequest request, Model model) {
+        AnyRecord record = records.find(Target.of(request));
+        CorrectionForm shown = correction.form(record);
+        StartFormPage.editing(shown.form(), model);
+        return page.blank(around(record, shown), shown.form(), model);
+    }
+
+    @PostMapping
+    String correct(HttpServletRequest request, NativeWebRequest upload, Model model, RedirectAttributes flash) {
+        Target target = Target.of(request);
+        AnyRecord record = records.find(target);
+        CorrectionForm shown = correction.form(record);
+        StartFormPage.editing(shown.form(), model);
+        return page.sent(around(record, shown), shown.form(), upload, model, data -> {
+            try {
+                String next = commands.run(CorrectRecord.class, target, CorrectRecord.fromPage(shown.form(), data))
+                        .path();
+                return new Redirect(next, Map.of()).notice("correct.done").send(flash);
+            } catch (FormInvalid invalid) {
+                throw CorrectRecord.onPage(invalid);
+            }
+        });
+    }
+
+    @PostMapping("/draft")
+    @NotACommand(NotACommand.Reason.FORM_SUPPORT)
+    ResponseEntity<Void> draft(HttpServletRequest request) {
+        Target target = Target.of(request);
+        page.keep(correction.form(records.find(target)).form(), target.parameters());
+        return ResponseEntity.noContent().build();
+    }
+
+    private static Around around(AnyRecord record, CorrectionForm shown) {
+        String path = "/records/%s/%s/correct".formatted(record.type(), record.id());
+        return new Around(
+                        "correct.title",
+                        null,
+                        "correct.do",
+                        record.title(),
+                        path,
+                        false,
+                        new Around.Crumb(record.page(), record.title()),
+                        shown.initiative())
+                .keepingDraftsAt(path + "/draft");
+    }
+}
