@@ -153,7 +153,9 @@ class TableRulesTest {
         List<Module> byName = MODULES.stream()
                 .filter(module -> module.owned().contains(withoutSuffix(table)))
                 .toList();
-        return byName.isEmpty() ? MODULES.stream().filter(module -> module.owns(table)).toList() : byName;
+        return byName.isEmpty()
+                ? MODULES.stream().filter(module -> module.owns(table)).toList()
+                : byName;
     }
 
     private static Stream<String> names(Pattern pattern, String text) {

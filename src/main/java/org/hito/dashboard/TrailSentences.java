@@ -40,6 +40,7 @@ public class TrailSentences {
             "released",
             "screeningCost",
             "total",
+            "writtenOff",
             "yearly");
     private static final Set<String> MEASURED = Set.of("value", "baseline", "was", "quantity");
     private static final int MOST_DECIMALS = 10;

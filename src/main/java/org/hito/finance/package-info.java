@@ -4,6 +4,7 @@
  */
 @ApplicationModule(
         allowedDependencies = {
+            "annulment",
             "audit",
             "audit :: *",
             "command",
@@ -30,7 +31,13 @@
             "service_charge_due",
             "service_payment"
         },
-        published = {"contribution_now", "project_spending", "service_charge_change", "service_payment"})
+        published = {
+            "contribution_now",
+            "finance_movement",
+            "finance_payment",
+            "finance_project_expense",
+            "service_charge_change"
+        })
 @ApiTag(ApiSubject.FUNDING)
 @NullMarked
 package org.hito.finance;

@@ -1,6 +1,7 @@
 /** Statements that show a funder what became of its contributions. They are computed on request and never stored. */
 @ApplicationModule(
         allowedDependencies = {
+            "annulment",
             "assurance :: proof",
             "audit",
             "audit :: *",

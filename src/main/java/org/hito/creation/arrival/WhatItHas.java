@@ -86,7 +86,7 @@ class WhatItHas {
                         it.until()))
                 .toList();
         if (!commitments.isEmpty()) {
-            resources.committed(initiative, commitments);
+            resources.committed(initiative, commitments, form.decidedM1());
             keep(
                     initiative,
                     "record-commitments",

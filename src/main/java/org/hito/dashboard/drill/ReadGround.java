@@ -15,7 +15,6 @@ import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionList;
-import org.hito.finance.contribution.ProjectsFunded;
 import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
@@ -37,7 +36,6 @@ class ReadGround {
     private final FormerNames formerNames;
     private final ActorRegister actors;
     private final ContributionList contributions;
-    private final ProjectsFunded funded;
     private final Projects projects;
     private final ProjectList projectList;
     private final RoundList rounds;
@@ -50,7 +48,6 @@ class ReadGround {
             FormerNames formerNames,
             ActorRegister actors,
             ContributionList contributions,
-            ProjectsFunded funded,
             Projects projects,
             ProjectList projectList,
             RoundList rounds,
@@ -61,7 +58,6 @@ class ReadGround {
         this.formerNames = formerNames;
         this.actors = actors;
         this.contributions = contributions;
-        this.funded = funded;
         this.projects = projects;
         this.projectList = projectList;
         this.rounds = rounds;
@@ -72,17 +68,13 @@ class ReadGround {
     Ground of(Initiative initiative) {
         UUID id = initiative.id();
         List<Contribution> standing = contributions.of(initiative);
-        Set<UUID> ended = funded.ended(standing);
         List<UUID> running = projects.running(id);
         Set<UUID> seen = projectList.seen(running);
         return new Ground(
                 initiative,
                 new Spellings(firms.known(id), formerNames.now(id)),
                 seats(initiative),
-                standing.stream()
-                        .filter(it ->
-                                !ended.contains(it.id()) && it.outstanding().signum() > 0)
-                        .toList(),
+                standing.stream().filter(it -> it.outstanding().signum() > 0).toList(),
                 projects.all(running.stream().filter(seen::contains).toList()),
                 votes(id),
                 actors.of(id),

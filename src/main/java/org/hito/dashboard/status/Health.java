@@ -5,8 +5,8 @@ import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
-import org.hito.finance.totals.Coverage;
 import org.hito.finance.totals.CurrencyTotals;
+import org.hito.finance.totals.FundingPeriod;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,15 +52,14 @@ public record Health(UUID initiative, Level overall, List<Rating> dimensions, Li
             BigDecimal overdue,
             BigDecimal projectFunds) {
 
-        static Money of(CurrencyTotals totals) {
-            Coverage coverage = totals.coverage();
+        public static Money of(CurrencyTotals totals) {
             return new Money(
                     totals.currency(),
-                    coverage == null ? null : coverage.needed(),
+                    totals.needed(),
                     totals.operating().promised(),
                     totals.operating().received(),
                     totals.operating().spent(),
-                    coverage == null ? BigDecimal.ZERO : coverage.missing(),
+                    totals.gap(),
                     totals.overdue(),
                     totals.projects().promised());
         }
@@ -68,6 +67,15 @@ public record Health(UUID initiative, Level overall, List<Rating> dimensions, Li
 
     static final Comparator<Reason> WORST_FIRST =
             Comparator.comparing(Reason::level).reversed();
+
+    /** The same status with the money of a period. The levels do not depend on the period. */
+    public Health in(FundingPeriod period) {
+        return new Health(
+                initiative,
+                overall,
+                dimensions,
+                period.totals().stream().map(Money::of).toList());
+    }
 
     /** The reasons of all dimensions, worst first. */
     public List<Reason> reasons() {

@@ -1,7 +1,6 @@
 package org.hito.dashboard.status;
 
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toSet;
 
 import java.sql.Timestamp;
 import java.util.List;
@@ -68,7 +67,7 @@ class StatusFactsLoader {
         List<RunningProject> running = projects.of(open);
         Map<UUID, List<RunningProject>> projectsOf = running.stream().collect(groupingBy(RunningProject::initiative));
         Map<UUID, FundingSummary> fundingOf =
-                funding.of(initiatives, running.stream().map(RunningProject::id).collect(toSet()));
+                funding.of(initiatives.stream().map(Initiative::id).toList());
         Map<UUID, List<OverdueTask>> tasksOf = yearOf.isEmpty() && running.isEmpty() ? Map.of() : overdueTasks(open);
         return initiatives.stream()
                 .map(it -> new StatusFacts(

@@ -11,6 +11,7 @@ import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.finance.ledger.Spending;
 import org.hito.finance.ledger.Spendings;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -45,6 +46,7 @@ class ProjectPage {
     private final ProjectHistory history;
     private final FoldedHistory folded;
     private final LiveDiagram diagrams;
+    private final TeamAccess team;
 
     ProjectPage(
             ReadProject read,
@@ -55,7 +57,8 @@ class ProjectPage {
             NextSteps nextSteps,
             ProjectHistory history,
             FoldedHistory folded,
-            LiveDiagram diagrams) {
+            LiveDiagram diagrams,
+            TeamAccess team) {
         this.read = read;
         this.access = access;
         this.spendings = spendings;
@@ -65,6 +68,7 @@ class ProjectPage {
         this.history = history;
         this.folded = folded;
         this.diagrams = diagrams;
+        this.team = team;
     }
 
     @GetMapping
@@ -77,6 +81,7 @@ class ProjectPage {
         PageOf<Spending> spent =
                 access.seesExpenses(project) ? spendings.page(project.id(), after, SPENDINGS) : PageOf.empty();
         model.addAttribute("spendings", spent);
+        model.addAttribute("readsLedger", !spent.items().isEmpty() && team.readsConfidential(project.initiative()));
         model.addAttribute("receipts", receipts(project, spent.items()));
         model.addAttribute("maySpend", commands.permits(RecordSpending.class, project));
         return "portfolio/project";

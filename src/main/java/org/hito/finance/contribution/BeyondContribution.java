@@ -22,7 +22,7 @@ public class BeyondContribution extends ProblemException {
     }
 
     static BeyondContribution received(Contribution of) {
-        return new BeyondContribution("beyond-received", of.left(), of.currency());
+        return new BeyondContribution("beyond-received", of.unspent(), of.currency());
     }
 
     static BeyondContribution promised(Contribution of) {

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import org.hito.finance.ledger.Spendings;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.Plain;
 import org.hito.platform.Permission;
@@ -12,12 +13,17 @@ import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A contribution as it stands now; what its components mean is told by {@link Promise}.
+ * A pledge with the sums of its receipts and direct expenses. {@link Promise} describes its terms. {@link Balances} adds its share of a
+ * project's expenses.
  *
  * @param project null if it is for the initiative itself
- * @param received sum of what came in
- * @param spent sum of what was spent of it
- * @param toldBy form that told it
+ * @param amount as it was pledged, including any part that was written off
+ * @param firstDue the due date before it was first rescheduled, or null
+ * @param pledgedOn the date of the pledge; null if its form, or the version that stored it, had no such field
+ * @param day that date, or else the day on which the pledge was recorded
+ * @param spent its direct expenses
+ * @param ended whether its project or its initiative has ended, so that nothing more is expected
+ * @param toldBy the form in which it was entered
  */
 public record Contribution(
         UUID id,
@@ -33,48 +39,90 @@ public record Contribution(
         String currency,
         boolean signed,
         @Nullable LocalDate due,
+        @Nullable LocalDate firstDue,
         @Nullable LocalDate from,
         @Nullable LocalDate until,
+        @Nullable LocalDate pledgedOn,
+        LocalDate day,
         String purpose,
         List<String> evidence,
         BigDecimal received,
         BigDecimal spent,
+        BigDecimal writtenOff,
         ContributionStatus status,
+        boolean withdrawn,
+        boolean annulled,
+        boolean ended,
         String toldBy,
         Instant promisedAt) {
+
+    /** The name under which pledges are corrected and annulled. */
+    public static final String TYPE = "contribution";
 
     public Contribution {
         amount = Plain.number(amount);
         received = Plain.number(received);
         spent = Plain.number(spent);
+        writtenOff = Plain.number(writtenOff);
     }
 
     public boolean cash() {
         return inKind == null;
     }
 
-    /** What was promised and is not here yet. */
-    public BigDecimal outstanding() {
-        return amount.subtract(received).max(BigDecimal.ZERO);
+    /** What counts as pledged: without write-offs and what an ended project never got, but with any excess that was received. */
+    public BigDecimal pledged() {
+        return project != null && ended ? received : Plain.number(received.add(unreceived()));
     }
 
-    /** What is here and not spent yet. */
-    public BigDecimal left() {
+    /** The part that was neither received nor written off, whether or not it is still expected. */
+    public BigDecimal unreceived() {
+        return Plain.number(amount.subtract(writtenOff).subtract(received).max(BigDecimal.ZERO));
+    }
+
+    /** The part that is still expected. */
+    public BigDecimal outstanding() {
+        return ended || withdrawn || annulled ? BigDecimal.ZERO : unreceived();
+    }
+
+    /** The limit of further direct expenses. The balance can be lower, because of shared expenses. */
+    public BigDecimal unspent() {
         return received.subtract(spent);
     }
 
-    /** What was withdrawn neither moves nor is withdrawn again. */
+    /** Whether it is cash in pesos for a project. Gates limit its expenses, and it pays a share of the project's other expenses. */
+    public boolean inProjectBudget() {
+        return project != null && cash() && currency.equals(Spendings.CURRENCY);
+    }
+
+    /** Whether it meets the rule that a project needs a contribution from a firm (Q37). */
+    public boolean ofFirm() {
+        return contributorKind == ActorKind.FIRM
+                && !withdrawn
+                && !annulled
+                && received.add(unreceived()).signum() > 0;
+    }
+
+    /** The date whose year the pledge belongs to. */
+    public LocalDate expectedOn() {
+        return due == null ? day : due;
+    }
+
+    /** A withdrawn or annulled pledge accepts no command. */
     Permission standing(Permission team) {
-        return team.unless(
-                status == ContributionStatus.WITHDRAWN, () -> new StateMoved("problem.contribution-withdrawn"));
+        return team.unless(annulled, () -> new StateMoved("problem.record-annulled"))
+                .unless(withdrawn, () -> new StateMoved("problem.contribution-withdrawn"));
     }
 
     public boolean open() {
         return status == ContributionStatus.PROMISED || status == ContributionStatus.SIGNED;
     }
 
-    /** Expected by a day that is over, and not here. */
     public boolean late(LocalDate today) {
-        return open() && due != null && due.isBefore(today);
+        return open() && !ended && due != null && due.isBefore(today);
+    }
+
+    public String page() {
+        return "/contributions/" + id;
     }
 }

@@ -11,6 +11,7 @@ import static org.hito.audit.record.RetentionClass.MONEY;
 
 import java.util.List;
 import java.util.Set;
+import org.hito.annulment.Annulments;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Rows;
 import org.hito.audit.record.PageContent;
@@ -21,6 +22,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Survivors;
 import org.hito.audit.record.TrailedRows;
+import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -34,6 +36,13 @@ class ContributionRecords implements RecordDeclaration {
     private static final String RECEIPT = "receipt";
     private static final String EXPENSE = "expense";
     private static final String RECORDED = "recordedAt";
+    /** The entries that hold all terms of a pledge. */
+    private static final Set<String> TERMS = Set.of(
+            "actor.contribution-recorded",
+            "actor.contribution-changed",
+            ContributionTrail.CORRECTED,
+            ContributionTrail.RESCHEDULED);
+
     private static final List<String> GIVEN_IN_KIND = List.of("quantity", "unit", "valuation", "documents");
 
     private static final String OF_PROJECT =
@@ -58,7 +67,8 @@ class ContributionRecords implements RecordDeclaration {
                         .searchable(Searchable.of(
                                         "expense",
                                         "contribution_movement it JOIN contribution c ON c.id = it.contribution"
-                                                + " AND c.project IS NULL AND it.kind = 'SPENT' AND NOT it.undone",
+                                                + " AND c.project IS NULL AND it.kind = 'SPENT' AND NOT it.undone AND "
+                                                + Annulments.notAnnulled(LedgerEntry.TYPE, "it.id"),
                                         "it.concept",
                                         "/contributions/{c.id}")
                                 .matching(
@@ -68,12 +78,13 @@ class ContributionRecords implements RecordDeclaration {
                                 .dated("it.day"))
                         .searchable(Searchable.of(
                                         "contribution",
-                                        "contribution it JOIN organisation o ON o.id = it.organisation AND it.project IS NULL",
+                                        "contribution it JOIN organisation o ON o.id = it.organisation AND it.project IS NULL AND "
+                                                + Annulments.notAnnulled(Contribution.TYPE, "it.id"),
                                         "it.purpose",
                                         "/contributions/{it.id}")
                                 .matching("it.purpose", Searchable.ORGANISATION)
                                 .noting("o.name"))
-                        .parts("contribution_movement", "resource_plan")
+                        .parts("contribution_movement", "contribution_change", "resource_plan")
                         .readableBy(TEAM)
                         .events(
                                 "actor.contribution-changed",
@@ -83,7 +94,13 @@ class ContributionRecords implements RecordDeclaration {
                                 "actor.contribution-recorded",
                                 "actor.contribution-spending-refused",
                                 "actor.contribution-spent",
-                                "actor.contribution-withdrawn")
+                                "actor.contribution-withdrawn",
+                                ContributionTrail.CORRECTED,
+                                ContributionTrail.RESCHEDULED,
+                                ContributionTrail.WRITTEN_OFF,
+                                ContributionTrail.ANNULLED,
+                                ContributionTrail.WRITE_OFF_ANNULLED,
+                                ContributionTrail.MOVEMENT_ANNULLED)
                         .with(contributionEvents())
                         .retainedAs(MONEY)
                         .ownedBy("initiative")
@@ -100,10 +117,19 @@ class ContributionRecords implements RecordDeclaration {
                                 UNION ALL SELECT c.id, c.initiative, m.evidence
                                   FROM contribution c JOIN contribution_movement m ON m.contribution = c.id AND NOT m.undone
                                 """))
-                        .shownOn(PageContent.initiative("/initiatives/{id}/funding", ID, RECEIPT, EXPENSE))
-                        .shownOn(PageContent.compared("/projects/{id}", OF_PROJECT, ID, RECEIPT, EXPENSE))
-                        .shownOn(PageContent.known("/actors/{id}", OF_ORGANISATION, ID, RECEIPT, EXPENSE))
-                        .shownOn(PageContent.known("/actors/{id}/contributions", OF_ORGANISATION, ID, RECEIPT, EXPENSE))
+                        .shownOn(PageContent.initiative(
+                                "/initiatives/{id}/funding", ID, RECEIPT, EXPENSE, Annulments.COMPARISON))
+                        .shownOn(PageContent.compared(
+                                "/projects/{id}", OF_PROJECT, ID, RECEIPT, EXPENSE, Annulments.COMPARISON))
+                        .shownOn(PageContent.known(
+                                "/actors/{id}", OF_ORGANISATION, ID, RECEIPT, EXPENSE, Annulments.COMPARISON))
+                        .shownOn(PageContent.known(
+                                "/actors/{id}/contributions",
+                                OF_ORGANISATION,
+                                ID,
+                                RECEIPT,
+                                EXPENSE,
+                                Annulments.COMPARISON))
                         .shownOn(PageContent.known(
                                 "/contributions/{id}",
                                 "SELECT '/actors/' || organisation FROM contribution WHERE id = :id",
@@ -116,14 +142,23 @@ class ContributionRecords implements RecordDeclaration {
                                 "/projects/{id}",
                                 "SELECT '/actors/' || organisation FROM contribution WHERE project = :id",
                                 "organisation"))
-                        .comparedBy(this::comparisons),
+                        .comparedBy(this::comparisons)
+                        .comparedBy(() -> ChangeComparisons.of(rows)),
                 RecordType.withoutTable("resource-plan").readableBy(READERS).events("actor.resources-needed"));
     }
 
     private static PublishedEvents contributionEvents() {
         return PublishedEvents.of("contribution", "/contributions/{contribution}", "contribution", "receipt", "expense")
                 .on("pledged", "actor.contribution-recorded")
-                .on("changed", "actor.contribution-changed")
+                .on(
+                        "changed",
+                        "actor.contribution-changed",
+                        ContributionTrail.CORRECTED,
+                        ContributionTrail.RESCHEDULED,
+                        ContributionTrail.WRITTEN_OFF,
+                        ContributionTrail.WRITE_OFF_ANNULLED)
+                .on("annulled", ContributionTrail.ANNULLED)
+                .on("movement-annulled", ContributionTrail.MOVEMENT_ANNULLED)
                 .on("received", "actor.contribution-received")
                 .on("expense-recorded", "actor.contribution-spent")
                 .on("withdrawn", "actor.contribution-withdrawn", "actor.contribution-dropped")
@@ -134,7 +169,7 @@ class ContributionRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                                 ID,
-                                Set.of("actor.contribution-recorded", "actor.contribution-changed"),
+                                TERMS,
                                 List.of(ID),
                                 List.of(
                                         "amount",
@@ -144,18 +179,21 @@ class ContributionRecords implements RecordDeclaration {
                                         "from",
                                         "until",
                                         "promisedAt",
-                                        "signed"),
+                                        "signed",
+                                        "pledgedOn",
+                                        "firstDue"),
                                 LAST,
                                 of(
                                         """
                                         SELECT id AS contribution, initiative, amount, currency, purpose, due, valid_from AS "from", until,
-                                          promised_at AS "promisedAt", signed
+                                          promised_at AS "promisedAt", signed,
+                                          pledged_on AS "pledgedOn", first_due AS "firstDue"
                                         FROM contribution
                                         """))
-                        .since("due", "from", "until", "promisedAt", "signed"),
+                        .since("due", "from", "until", "promisedAt", "signed", "pledgedOn", "firstDue"),
                 new Comparison(
                                 ID,
-                                Set.of("actor.contribution-recorded", "actor.contribution-changed"),
+                                TERMS,
                                 List.of(ID),
                                 List.of("organisation"),
                                 COPY,
@@ -195,7 +233,8 @@ class ContributionRecords implements RecordDeclaration {
                                         "actor.contribution-recorded",
                                         "actor.contribution-changed",
                                         "actor.contribution-received",
-                                        "actor.contribution-spent"),
+                                        "actor.contribution-spent",
+                                        ContributionTrail.MOVEMENT_ANNULLED),
                                 List.of(ID),
                                 List.of("received", "project"),
                                 LAST,
@@ -203,13 +242,14 @@ class ContributionRecords implements RecordDeclaration {
                                         """
                                         SELECT c.id AS contribution, c.initiative, c.project,
                                           (SELECT coalesce(sum(m.amount), 0) FROM contribution_movement m
-                                           WHERE m.contribution = c.id AND m.kind = 'RECEIVED' AND NOT m.undone) AS received
+                                           WHERE m.contribution = c.id AND m.kind = 'RECEIVED' AND NOT m.undone AND %s) AS received
                                         FROM contribution c
-                                        """))
+                                        """
+                                                .formatted(Annulments.notAnnulled(LedgerEntry.TYPE, "m.id"))))
                         .since("received", "project"),
                 new Comparison(
                                 ID,
-                                Set.of("actor.contribution-recorded", "actor.contribution-changed"),
+                                TERMS,
                                 List.of(ID),
                                 List.of("contributionSource", "inKind", "receivedAs", "receivedBy"),
                                 COPY,
@@ -230,7 +270,7 @@ class ContributionRecords implements RecordDeclaration {
                         .since("contributionSource", "inKind", "receivedAs", "receivedBy"),
                 new Comparison(
                                 ID,
-                                Set.of("actor.contribution-recorded", "actor.contribution-changed"),
+                                TERMS,
                                 List.of(ID),
                                 GIVEN_IN_KIND,
                                 COPY,

@@ -2,13 +2,16 @@ package org.hito.finance.contribution;
 
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.annulment.Annulments;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -21,10 +24,22 @@ class ContributionTable {
 
     private static final Rows<Contribution> ROW = Rows.of(Contribution.class);
 
+    /** When the project or the initiative of the contribution {@code it} ended. It is null while both run. */
+    static final String ENDED_AT =
+            """
+            least((SELECT p.ended_at FROM finance_project p WHERE p.id = it.project),
+              (SELECT coalesce(i.closed_at, i.registered_at) FROM initiative_view i WHERE i.id = it.initiative AND i.status = 'CLOSED'))
+            """;
+
+    static final String ENDED = ENDED_AT + " IS NOT NULL";
+
     private static final String SELECT =
             """
-            SELECT *, valid_from AS "from", quantity AS measure_quantity, unit AS measure_unit, valuation AS measure_valuation
-            FROM contribution_now
+            SELECT * FROM (
+              SELECT *, valid_from AS "from", quantity AS measure_quantity, unit AS measure_unit, valuation AS measure_valuation,
+                coalesce(pledged_on, (promised_at AT TIME ZONE '%s')::date) AS day, withdrawn_at IS NOT NULL AS withdrawn,
+                %s AS ended
+              FROM contribution_entered it) it
             """;
 
     /** What is looked for; nulls leave a side open. */
@@ -37,16 +52,23 @@ class ContributionTable {
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
+    private final CommunityCalendar calendar;
 
-    ContributionTable(JdbcClient jdbc, InitiativeAccess access) {
+    ContributionTable(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar) {
         this.access = access;
         this.jdbc = jdbc;
+        this.calendar = calendar;
     }
 
+    private String select() {
+        return SELECT.formatted(calendar.zone().getId(), ENDED);
+    }
+
+    /** Also finds one that is withdrawn or annulled. */
     Optional<Contribution> find(UUID id) {
         return ReadOnce.read(
                 new One(id),
-                () -> jdbc.sql(SELECT + " WHERE id = ?").param(id).query(ROW).optional());
+                () -> jdbc.sql(select() + " WHERE id = ?").param(id).query(ROW).optional());
     }
 
     private record One(UUID id) {}
@@ -69,6 +91,18 @@ class ContributionTable {
         return standing("initiative = ANY (CAST((SELECT ?) AS uuid[]))", (Object) initiatives.toArray(UUID[]::new));
     }
 
+    List<Contribution> all(Collection<UUID> ids) {
+        return standing("id = ANY (?)", (Object) ids.toArray(UUID[]::new));
+    }
+
+    /** The annulled ones that a form has entered. */
+    List<Contribution> annulled(UUID initiative, String form) {
+        return jdbc.sql(select() + " WHERE annulled AND initiative = ? AND told_by = ?")
+                .params(initiative, form)
+                .query(ROW)
+                .list();
+    }
+
     List<Contribution> ofProject(UUID project) {
         return ReadOnce.read(new OfProject(project), () -> standing("project = ?", project));
     }
@@ -86,7 +120,7 @@ class ContributionTable {
     }
 
     private List<Contribution> standing(String which, @Nullable Object... params) {
-        return jdbc.sql(SELECT + " WHERE withdrawn_at IS NULL AND " + which
+        return jdbc.sql(select() + " WHERE NOT withdrawn AND NOT annulled AND " + which
                         + " ORDER BY lower(contributor COLLATE \"es-x-icu\"), promised_at, id")
                 .params(Arrays.asList(params))
                 .query(ROW)
@@ -100,15 +134,17 @@ class ContributionTable {
                 + (filter.project() == null ? "" : " AND project = :project")
                 + (filter.organisation() == null ? "" : " AND organisation = :organisation")
                 + (filter.source() == null ? "" : " AND source = :source")
-                + (filter.status() == null ? " AND withdrawn_at IS NULL" : " AND status = :status")
+                + (filter.status() == null
+                        ? " AND withdrawn_at IS NULL AND " + Annulments.notAnnulled(Contribution.TYPE, "it.id")
+                        : " AND status = :status")
                 + (before == null ? "" : " AND (promised_at, id) < (:before, :beforeId)")
                 + " ORDER BY promised_at DESC, id DESC LIMIT :rows";
         // how far each has come is reckoned of those that are shown, unless it is what they are chosen by
         var query = access.bindAtWork(jdbc.sql(
                         filter.status() == null
-                                ? SELECT + " WHERE id IN (SELECT id FROM contribution" + which
+                                ? select() + " WHERE id IN (SELECT id FROM contribution it" + which
                                         + ") ORDER BY promised_at DESC, id DESC"
-                                : SELECT + which))
+                                : select() + which))
                 .param("initiative", filter.initiative())
                 .param("project", filter.project())
                 .param("organisation", filter.organisation())
@@ -127,11 +163,12 @@ class ContributionTable {
         values.addAll(facts(promise));
         values.add(form);
         values.add(Timestamp.from(now));
+        values.add(promise.pledgedOn());
         jdbc.sql(
                         """
                         INSERT INTO contribution (id, initiative, project, organisation, source, in_kind, quantity, unit, valuation, amount,
-                          currency, signed, due, valid_from, until, purpose, evidence, told_by, promised_at)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                          currency, signed, due, valid_from, until, purpose, evidence, told_by, promised_at, pledged_on)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .params(values)
                 .update();
@@ -139,13 +176,29 @@ class ContributionTable {
 
     void change(UUID id, Promise promise) {
         List<@Nullable Object> values = facts(promise);
+        values.add(promise.due());
         values.add(id);
         jdbc.sql(
                         """
                         UPDATE contribution SET organisation = ?, source = ?, in_kind = ?, quantity = ?, unit = ?, valuation = ?, amount = ?,
-                          currency = ?, signed = ?, due = ?, valid_from = ?, until = ?, purpose = ?, evidence = ? WHERE id = ?
+                          currency = ?, signed = ?, due = ?, valid_from = ?, until = ?, purpose = ?, evidence = ?,
+                          first_due = CASE WHEN due = ? THEN first_due END
+                        WHERE id = ?
                         """)
                 .params(values)
+                .update();
+    }
+
+    void redate(UUID id, @Nullable LocalDate pledgedOn) {
+        jdbc.sql("UPDATE contribution SET pledged_on = ? WHERE id = ?")
+                .param(pledgedOn)
+                .param(id)
+                .update();
+    }
+
+    void reschedule(UUID id, LocalDate due) {
+        jdbc.sql("UPDATE contribution SET first_due = coalesce(first_due, due), due = ? WHERE id = ?")
+                .params(due, id)
                 .update();
     }
 

@@ -8,6 +8,7 @@ import java.util.Objects;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -17,6 +18,12 @@ import org.springframework.stereotype.Component;
 class ContributionTrail {
 
     static final String WITHDRAWN_AT = "withdrawnAt";
+    static final String CORRECTED = "actor.contribution-corrected";
+    static final String RESCHEDULED = "actor.contribution-rescheduled";
+    static final String WRITTEN_OFF = "actor.contribution-written-off";
+    static final String ANNULLED = "actor.contribution-annulled";
+    static final String WRITE_OFF_ANNULLED = "actor.contribution-write-off-annulled";
+    static final String MOVEMENT_ANNULLED = "actor.contribution-movement-annulled";
 
     private final Trail trail;
 
@@ -72,6 +79,41 @@ class ContributionTrail {
                         .with("budgetLine", movement.budgetLine());
     }
 
+    /** A person has corrected or rescheduled the pledge, or written off a part of it. */
+    void edited(Contribution after, PledgeChange change, List<Movement> received) {
+        TrailEntry entry =
+                switch (change.kind()) {
+                    case CORRECTED -> told(CORRECTED, after, received);
+                    case RESCHEDULED -> told(RESCHEDULED, after, received);
+                    case WRITTEN_OFF -> entry(WRITTEN_OFF, after);
+                };
+        trail.record(entry.with("change", change.id().toString())
+                .with("changedOn", change.day().toString())
+                .with("writtenOff", change.writtenOff())
+                .with("amountBefore", change.amountBefore())
+                .with("dueBefore", text(change.dueBefore()))
+                .with("termsBefore", change.termsBefore())
+                .with("grounds", change.grounds())
+                .with("recordedAt", change.at().toString()));
+    }
+
+    TrailEntry annulled(Contribution it) {
+        return entry(ANNULLED, it).with("status", ContributionStatus.WITHDRAWN.name());
+    }
+
+    TrailEntry annulled(Contribution it, PledgeChange writeOff) {
+        return entry(WRITE_OFF_ANNULLED, it).with("writtenOff", writeOff.writtenOff());
+    }
+
+    /** @param it the contribution before the annulment */
+    TrailEntry annulled(Contribution it, LedgerEntry movement) {
+        return entry(MOVEMENT_ANNULLED, it)
+                .with("received", movement.receipt() ? it.received().subtract(movement.amount()) : it.received())
+                .with(movement.receipt() ? "receipt" : "expense", movement.id().toString())
+                .with("moved", movement.amount())
+                .with("concept", movement.concept());
+    }
+
     /** What was not received or spent of it. */
     TrailEntry refused(Contribution it, Movement.Kind kind) {
         return entry(
@@ -88,6 +130,8 @@ class ContributionTrail {
     private static TrailEntry told(String event, Contribution it, List<Movement> received) {
         Measure measure = it.measure();
         return entry(event, it)
+                .with("pledgedOn", text(it.pledgedOn()))
+                .with("firstDue", text(it.firstDue()))
                 .with("contributionSource", it.source().name())
                 .with("inKind", it.inKind() == null ? null : it.inKind().name())
                 .with("quantity", measure == null ? null : measure.quantity())

@@ -20,9 +20,11 @@ public class ContributionWords {
         this.messages = messages;
     }
 
-    /** @param ended whether its project or its initiative is over */
-    public String state(Contribution it, boolean ended) {
-        return ended && it.open()
+    public String state(Contribution it) {
+        if (it.status() == ContributionStatus.WITHDRAWN && !it.withdrawn()) {
+            return text(it.annulled() ? "annul.state" : "funding.written-off.state");
+        }
+        return it.ended() && it.open()
                 ? undelivered(it.initiative(), it.id(), it.project(), it.received())
                 : text("ContributionStatus." + it.status());
     }

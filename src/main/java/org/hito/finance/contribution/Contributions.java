@@ -3,15 +3,18 @@ package org.hito.finance.contribution;
 import java.math.BigDecimal;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 import org.hito.finance.ledger.Movement;
-import org.hito.organisation.register.ActorKind;
+import org.hito.finance.period.MoneyChanges;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
@@ -27,12 +30,17 @@ import org.springframework.transaction.annotation.Transactional;
 @Component
 public class Contributions {
 
+    /** An SQL expression for the moment at which the project or the initiative of the contribution {@code it} ended, or null. */
+    public static final String ENDED_AT = ContributionTable.ENDED_AT;
+
     private final ContributionTable table;
     private final MovementTable movements;
     private final ContributionTrail trail;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final Clock clock;
+    private final MoneyChanges changes;
+    private final PledgeChanges pledgeChanges;
 
     Contributions(
             ContributionTable table,
@@ -40,13 +48,17 @@ public class Contributions {
             ContributionTrail trail,
             CurrentActor currentActor,
             CommunityCalendar calendar,
-            Clock clock) {
+            Clock clock,
+            MoneyChanges changes,
+            PledgeChanges pledgeChanges) {
         this.table = table;
         this.movements = movements;
         this.trail = trail;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.clock = clock;
+        this.changes = changes;
+        this.pledgeChanges = pledgeChanges;
     }
 
     public Contribution get(UUID id) {
@@ -73,9 +85,7 @@ public class Contributions {
 
     /** A project needs a contribution of a firm, in cash or in kind (Q37). */
     public boolean hasOneOfAFirm(UUID project) {
-        return table.ofProject(project).stream()
-                .anyMatch(it ->
-                        it.contributorKind() == ActorKind.FIRM && it.amount().signum() > 0);
+        return table.ofProject(project).stream().anyMatch(Contribution::ofFirm);
     }
 
     /** What came in and what was spent of it, in its order. */
@@ -91,10 +101,18 @@ public class Contributions {
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public Contribution promise(UUID initiative, @Nullable UUID project, String form, Promise promise) {
+        return promise(initiative, project, form, promise, null);
+    }
+
+    /** @param grounds for a pledge in a closed year */
+    Contribution promise(
+            UUID initiative, @Nullable UUID project, String form, Promise promise, @Nullable String grounds) {
+        LocalDate day = Objects.requireNonNullElseGet(promise.pledgedOn(), calendar::today);
+        changes.announce(initiative, grounds, day, Objects.requireNonNullElse(promise.due(), day));
         UUID id = UUID.randomUUID();
         table.add(id, initiative, project, form, promise, now());
         if (promise.received()) {
-            receive(id, form, promise.amount(), promise.purpose());
+            receive(id, form, day, promise.amount(), promise.purpose());
         }
         Contribution made = get(id);
         trail.promised(made, movements.byForm(id));
@@ -103,23 +121,38 @@ public class Contributions {
 
     /**
      * The contributions that a form names, as they stand now; the same data again change nothing. What the form no longer names
-     * is dropped, unless something has been received or spent of it otherwise.
+     * is dropped, unless something has been received or spent of it otherwise. A row that somebody has since corrected or annulled
+     * outside the form does not undo that change.
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void stand(UUID initiative, @Nullable UUID project, String form, Collection<Promise> told) {
         List<Contribution> known = new ArrayList<>(table.toldBy(initiative, project, form));
         List<Promise> rest = new ArrayList<>(told);
+        Map<UUID, Set<String>> earlier =
+                pledgeChanges.earlierTerms(known.stream().map(Contribution::id).toList());
+        rest.removeIf(promise -> taken(
+                        known,
+                        promise,
+                        (row, it) -> !row.tells(it)
+                                && earlier.getOrDefault(it.id(), Set.of()).contains(row.terms()))
+                .isPresent());
         rest.removeIf(promise -> taken(known, promise, Promise::tells)
                 .map(it -> received(it, form, promise))
                 .isPresent());
         rest.removeIf(promise -> taken(known, promise, Promise::corrects)
                 .map(it -> changed(it, form, promise))
                 .isPresent());
+        if (!rest.isEmpty()) {
+            List<Contribution> annulled = new ArrayList<>(table.annulled(initiative, form));
+            annulled.removeIf(it -> !Objects.equals(it.project(), project));
+            rest.removeIf(promise -> taken(annulled, promise, Promise::tells).isPresent());
+        }
         rest.forEach(promise -> promise(initiative, project, form, promise));
         known.stream().filter(it -> movements.besides(it.id(), form) == 0).forEach(this::drop);
     }
 
     void drop(Contribution it) {
+        changes.announce(it.initiative(), null, it.day(), it.expectedOn());
         Instant now = now();
         table.withdraw(it.id(), now);
         trail.dropped(it, now);
@@ -134,6 +167,12 @@ public class Contributions {
     }
 
     private Contribution changed(Contribution before, String form, Promise promise) {
+        changes.announce(
+                before.initiative(),
+                null,
+                before.day(),
+                before.expectedOn(),
+                Objects.requireNonNullElse(promise.due(), before.day()));
         table.change(before.id(), promise);
         told(before, get(before.id()), form, promise);
         Contribution after = get(before.id());
@@ -155,22 +194,28 @@ public class Contributions {
     private boolean told(Contribution before, Contribution now, String form, Promise promise) {
         boolean same = promise.received() == (before.received().signum() > 0)
                 && before.amount().compareTo(now.amount()) == 0;
-        if (same || movements.besides(now.id(), form) > 0) {
+        // A receipt that the form holds but that no longer counts was annulled by hand.
+        boolean annulled = before.received().signum() == 0
+                && !same
+                && !movements.byForm(now.id()).isEmpty();
+        if (same || annulled || movements.besides(now.id(), form) > 0) {
             return false;
         }
+        LocalDate day = Objects.requireNonNullElseGet(now.pledgedOn(), calendar::today);
+        changes.announce(now.initiative(), null, now.day(), day);
         movements.undo(now.id(), form);
         if (promise.received()) {
-            receive(now.id(), form, now.amount(), now.purpose());
+            receive(now.id(), form, day, now.amount(), now.purpose());
         }
         return true;
     }
 
-    private void receive(UUID contribution, String form, BigDecimal amount, String concept) {
+    private void receive(UUID contribution, String form, LocalDate day, BigDecimal amount, String concept) {
         movements.add(new Movement(
                 UUID.randomUUID(),
                 contribution,
                 Movement.Kind.RECEIVED,
-                calendar.today(),
+                day,
                 amount,
                 concept,
                 null,
@@ -181,13 +226,6 @@ public class Contributions {
                 form,
                 currentActor.get().person(),
                 now()));
-    }
-
-    /** Records what came in or was spent; the caller holds the lock of the contribution. */
-    Contribution move(Contribution contribution, Movement movement, Map<String, String> evidence) {
-        movements.add(movement);
-        trail.record(trail.moved(contribution, movement).evidence(evidence));
-        return get(contribution.id());
     }
 
     private Instant now() {

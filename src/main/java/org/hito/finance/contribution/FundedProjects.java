@@ -2,11 +2,14 @@ package org.hito.finance.contribution;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.finance.ledger.Movement;
+import org.hito.audit.record.SearchScope;
+import org.hito.form.FieldError;
 import org.hito.platform.Permission;
+import org.hito.workflow.task.Answers;
 
 /**
  * The projects that contributions can be for; told by whoever runs projects. What changes is locked first, the
@@ -46,8 +49,17 @@ public interface FundedProjects {
     /** What the project lets be spent of a contribution now; empty where gates set no limit to it. */
     Optional<BigDecimal> limit(Contribution of);
 
-    /** Counts an expense as one of the project, and refuses one beyond what gates have released. */
-    void spend(Contribution of, Movement expense);
+    /** Refuses an expense above what the gates have released and is not yet spent. */
+    void requireReleased(UUID project, BigDecimal amount);
+
+    /** What the gates have released in total. */
+    BigDecimal released(UUID project);
+
+    /** Validates a shared expense, which has the keys of the form {@code record-spending}. */
+    List<FieldError> checkExpense(UUID project, Answers answers);
+
+    /** An SQL condition that the user is in the working group of the project with the id in this column. */
+    String inGroupCondition(SearchScope scope, String column);
 
     /** Whether who is paid is one of the firms that the project is for (Q21). */
     boolean benefits(Contribution of, String payee);

@@ -10,55 +10,74 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.hito.finance.ledger.Movement;
+import org.hito.finance.ledger.Spending;
+import org.hito.finance.ledger.Spendings;
+import org.hito.finance.period.MoneyChanges;
 import org.hito.form.FieldError;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.stereotype.Component;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What receipts and expenses have in common: the prefill, the validation of the date, and the log of rejected amounts. */
+/** Validates and stores the receipts and direct expenses of a contribution. The caller holds its lock. */
 @Component
 class MoveContribution {
 
     private final Contributions contributions;
+    private final MovementTable table;
+    private final Spendings spendings;
     private final ProjectsFunded projects;
+    private final MovementDoubts doubts;
+    private final MoneyChanges changes;
     private final MoneyRefusals refusals;
     private final ContributionTrail trail;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final Clock clock;
-    private final JsonMapper json;
 
     MoveContribution(
             Contributions contributions,
+            MovementTable table,
+            Spendings spendings,
             ProjectsFunded projects,
+            MovementDoubts doubts,
+            MoneyChanges changes,
             MoneyRefusals refusals,
             ContributionTrail trail,
             CurrentActor currentActor,
             CommunityCalendar calendar,
-            Clock clock,
-            JsonMapper json) {
+            Clock clock) {
         this.contributions = contributions;
+        this.table = table;
+        this.spendings = spendings;
         this.projects = projects;
+        this.doubts = doubts;
+        this.changes = changes;
         this.refusals = refusals;
         this.trail = trail;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.clock = clock;
-        this.json = json;
     }
 
     /** Proposes today and this amount. */
     FormPrefill prefill(Contribution contribution, BigDecimal amount) {
-        ObjectNode data = json.createObjectNode().put("day", calendar.today().toString());
+        ObjectNode data = JsonNodeFactory.instance
+                .objectNode()
+                .put("day", calendar.today().toString());
         if (amount.signum() > 0) {
             data.put("amount", amount);
         }
         return new FormPrefill(data, Map.of(), contribution.currency());
+    }
+
+    TaskForms.Handed adjust(TaskForms.Handed form, Contribution contribution) {
+        return changes.adjust(form, contribution.initiative());
     }
 
     /** @param limit throws if the movement exceeds what may be received or spent */
@@ -66,24 +85,28 @@ class MoveContribution {
         return refusals.telling(
                 () -> {
                     MovementForm form =
-                            input.validate(MovementForm.class, answers -> wrong(kind, contribution, answers));
+                            input.validate(MovementForm.class, answers -> check(kind, contribution, answers));
                     Movement movement = movement(kind, contribution.id(), form);
                     limit.accept(movement);
-                    return contributions.move(contribution, movement, input.evidence());
+                    changes.announce(contribution.initiative(), form.grounds(), movement.day());
+                    doubts.check(contribution, movement);
+                    add(contribution, movement, input.evidence());
+                    return contributions.get(contribution.id());
                 },
                 input.raw(),
                 () -> trail.refused(contribution, kind));
     }
 
-    /** Nothing comes before it was promised, nor is spent before the first money of its project. */
-    private LocalDate first(Movement.Kind kind, Contribution contribution) {
-        LocalDate promised = calendar.dayOf(contribution.promisedAt());
-        return kind == Movement.Kind.RECEIVED
-                ? promised
-                : projects.fundedSince(contribution).filter(promised::isBefore).orElse(promised);
+    /** An expense within a project's budget is also stored as an expense of the project, with the same id. */
+    void add(Contribution contribution, Movement it, Map<String, String> evidence) {
+        table.add(it);
+        if (it.kind() == Movement.Kind.SPENT && contribution.inProjectBudget()) {
+            spendings.add(Spending.of(Objects.requireNonNull(contribution.project()), it, null, contribution.id()));
+        }
+        trail.record(trail.moved(contribution, it).evidence(evidence));
     }
 
-    private Movement movement(Movement.Kind kind, UUID contribution, MovementForm form) {
+    Movement movement(Movement.Kind kind, UUID contribution, MovementForm form) {
         return new Movement(
                 UUID.randomUUID(),
                 contribution,
@@ -101,9 +124,21 @@ class MoveContribution {
                 clock.instant());
     }
 
-    private List<FieldError> wrong(Movement.Kind kind, Contribution contribution, Answers answers) {
+    /** No movement precedes the stated date of its pledge, and no expense the first release of its project. */
+    List<FieldError> check(Movement.Kind kind, Contribution contribution, Answers answers) {
         List<FieldError> errors = new ArrayList<>(answers.notAhead("day", calendar));
-        errors.addAll(answers.notBefore("day", first(kind, contribution)));
+        LocalDate pledgedOn = contribution.pledgedOn();
+        List<FieldError> beforeRelease = kind == Movement.Kind.SPENT
+                ? projects.fundedSince(contribution)
+                        .map(it -> answers.notBefore("day", it))
+                        .orElse(List.of())
+                : List.of();
+        errors.addAll(beforeRelease);
+        if (beforeRelease.isEmpty()
+                && pledgedOn != null
+                && answers.day("day").filter(pledgedOn::isAfter).isPresent()) {
+            errors.add(new FieldError("day", "min", Map.of("kind", "pledge-date", "limit", pledgedOn.toString())));
+        }
         if (kind == Movement.Kind.SPENT) {
             answers.text("payee")
                     .filter(it -> projects.isFirm(contribution, it))

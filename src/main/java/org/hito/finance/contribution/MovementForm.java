@@ -14,4 +14,5 @@ public record MovementForm(
         @Nullable String contractNumber,
         @Nullable String invoiceNumber,
         @Nullable String budgetLine,
-        @Nullable List<String> evidence) {}
+        @Nullable List<String> evidence,
+        @Nullable String grounds) {}

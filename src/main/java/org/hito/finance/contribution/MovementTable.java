@@ -3,6 +3,8 @@ package org.hito.finance.contribution;
 import java.sql.Timestamp;
 import java.util.List;
 import java.util.UUID;
+import org.hito.annulment.Annulments;
+import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -14,6 +16,8 @@ class MovementTable {
 
     private static final Rows<Movement> ROW = Rows.of(Movement.class);
 
+    private static final String NOT_ANNULLED = Annulments.notAnnulled(LedgerEntry.TYPE, "it.id");
+
     private final JdbcClient jdbc;
 
     MovementTable(JdbcClient jdbc) {
@@ -23,17 +27,26 @@ class MovementTable {
     /** Those that count, in their order. */
     List<Movement> of(UUID contribution) {
         return jdbc.sql(
-                        "SELECT * FROM contribution_movement WHERE contribution = ? AND NOT undone ORDER BY day, recorded_at, id")
+                        "SELECT * FROM contribution_movement it WHERE contribution = ? AND NOT undone AND %s ORDER BY day, recorded_at, id"
+                                .formatted(NOT_ANNULLED))
                 .param(contribution)
                 .query(ROW)
                 .list();
     }
 
-    /** Those that a form tells which is about the contribution itself: they have no entry of their own. */
+    /** The receipts that came with the pledge's own form, annulled or not. They have no audit entry of their own. */
     List<Movement> byForm(UUID contribution) {
-        return of(contribution).stream()
-                .filter(it -> !it.toldBy().equals(MoveContribution.form(it.kind())))
-                .toList();
+        return jdbc.sql(
+                        """
+                        SELECT * FROM contribution_movement WHERE contribution = ? AND NOT undone AND told_by NOT IN (?, ?)
+                        ORDER BY day, recorded_at, id
+                        """)
+                .params(
+                        contribution,
+                        MoveContribution.form(Movement.Kind.RECEIVED),
+                        MoveContribution.form(Movement.Kind.SPENT))
+                .query(ROW)
+                .list();
     }
 
     void add(Movement it) {
@@ -64,7 +77,8 @@ class MovementTable {
     /** How much came in otherwise than by this form, or was spent, as a number of movements. */
     int besides(UUID contribution, String form) {
         return jdbc.sql(
-                        "SELECT count(*) FROM contribution_movement WHERE contribution = ? AND NOT undone AND told_by <> ?")
+                        "SELECT count(*) FROM contribution_movement it WHERE contribution = ? AND NOT undone AND told_by <> ? AND "
+                                + NOT_ANNULLED)
                 .params(contribution, form)
                 .query(Integer.class)
                 .single();

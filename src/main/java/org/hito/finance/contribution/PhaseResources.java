@@ -13,6 +13,7 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
+import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -33,12 +34,19 @@ public class PhaseResources {
     private final Contributions contributions;
     private final ContributionTable table;
     private final ResourcePlans plans;
+    private final CommunityCalendar calendar;
 
-    PhaseResources(ActorRegister register, Contributions contributions, ContributionTable table, ResourcePlans plans) {
+    PhaseResources(
+            ActorRegister register,
+            Contributions contributions,
+            ContributionTable table,
+            ResourcePlans plans,
+            CommunityCalendar calendar) {
         this.register = register;
         this.contributions = contributions;
         this.table = table;
         this.plans = plans;
+        this.calendar = calendar;
     }
 
     /**
@@ -57,7 +65,8 @@ public class PhaseResources {
             LocalDate until,
             String purpose) {
 
-        Promise by(UUID organisation) {
+        /** Money that may be used from a past day on was pledged, and if so received, by that day. */
+        Promise by(UUID organisation, LocalDate today) {
             return new Promise(
                     organisation,
                     source,
@@ -70,13 +79,20 @@ public class PhaseResources {
                     from,
                     until,
                     purpose,
-                    List.of());
+                    List.of(),
+                    from != null && from.isBefore(today) ? from : null);
         }
     }
 
     /** Commitments of phase I, which replace those told before. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void committed(UUID initiative, Collection<Commitment> commitments) {
+        committed(initiative, commitments, null);
+    }
+
+    /** @param pledgedOn when they were made, for an initiative that is imported; null for today */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void committed(UUID initiative, Collection<Commitment> commitments, @Nullable LocalDate pledgedOn) {
         register.commitments(initiative, commitments);
         List<Commitment> money = commitments.stream()
                 .filter(it -> it.kind() == CommitmentKind.MONEY && it.amount() != null)
@@ -91,7 +107,7 @@ public class PhaseResources {
                 null,
                 OF_PHASE_ONE,
                 money.stream()
-                        .map(it -> promise(it, actors.get(it.actor())))
+                        .map(it -> promise(it, actors.get(it.actor())).on(pledgedOn))
                         .filter(it -> !known.contains(it.organisation()))
                         .toList());
     }
@@ -109,7 +125,7 @@ public class PhaseResources {
         Map<String, ActorRegister.Part> actors =
                 register.parts(initiative, told.stream().map(Told::contributor).toList());
         List<Promise> promises = told.stream()
-                .map(it -> it.by(organisation(actors.get(it.contributor()))))
+                .map(it -> it.by(organisation(actors.get(it.contributor())), calendar.today()))
                 .toList();
         contributions.stand(initiative, null, OF_PHASE_THREE, promises);
         Set<UUID> now = promises.stream().map(Promise::organisation).collect(Collectors.toSet());

@@ -2,18 +2,12 @@ package org.hito.finance.contribution;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
-import org.hito.finance.ledger.Movement;
 import org.hito.initiative.FirmsOfCluster;
-import org.hito.initiative.InitiativeStatus;
-import org.hito.initiative.Initiatives;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -25,12 +19,10 @@ public class ProjectsFunded {
 
     private final ObjectProvider<FundedProjects> projects;
     private final FirmsOfCluster firms;
-    private final Initiatives initiatives;
 
-    ProjectsFunded(ObjectProvider<FundedProjects> projects, FirmsOfCluster firms, Initiatives initiatives) {
+    ProjectsFunded(ObjectProvider<FundedProjects> projects, FirmsOfCluster firms) {
         this.projects = projects;
         this.firms = firms;
-        this.initiatives = initiatives;
     }
 
     /** What all projects of an initiative are called. */
@@ -45,23 +37,6 @@ public class ProjectsFunded {
         Map<UUID, String> names = new HashMap<>();
         projects.forEach(it -> names.putAll(it.open(initiative)));
         return names;
-    }
-
-    /** Ids of the contributions whose project is closed or killed, or whose initiative has ended. */
-    public Set<UUID> ended(Collection<Contribution> all) {
-        Map<UUID, InitiativeStatus> statuses =
-                initiatives.statuses(all.stream().map(Contribution::initiative).collect(Collectors.toSet()));
-        Set<UUID> open = all.stream()
-                .filter(it -> it.project() != null)
-                .map(Contribution::initiative)
-                .distinct()
-                .flatMap(it -> open(it).keySet().stream())
-                .collect(Collectors.toSet());
-        return all.stream()
-                .filter(it -> statuses.get(it.initiative()) == InitiativeStatus.CLOSED
-                        || it.project() != null && !open.contains(it.project()))
-                .map(Contribution::id)
-                .collect(Collectors.toSet());
     }
 
     void lock(@Nullable UUID project) {
@@ -94,13 +69,14 @@ public class ProjectsFunded {
         return who(of.project()).flatMap(it -> it.fundedSince(Objects.requireNonNull(of.project())));
     }
 
-    /** What may be spent of a contribution now. */
-    BigDecimal free(Contribution of) {
-        return who(of.project()).flatMap(it -> it.limit(of)).map(of.left()::min).orElse(of.left());
+    /** What the gates allow to be spent of a contribution now; empty where they set no limit. */
+    Optional<BigDecimal> limit(Contribution of) {
+        return who(of.project()).flatMap(it -> it.limit(of));
     }
 
-    void spend(Contribution of, Movement expense) {
-        who(of.project()).ifPresent(it -> it.spend(of, expense));
+    /** The module that runs projects, for what needs an existing project. */
+    public FundedProjects owner() {
+        return projects.getObject();
     }
 
     /** The initiative hands no money to firms (Q21), whatever the money is for. */

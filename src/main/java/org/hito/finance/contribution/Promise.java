@@ -1,10 +1,12 @@
 package org.hito.finance.contribution;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.organisation.register.Plain;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param until day until which it may be used
  * @param purpose what it is for, or what it consists of
  * @param evidence ids of documents of the initiative
+ * @param pledgedOn null for the day on which it is recorded
  */
 public record Promise(
         UUID organisation,
@@ -34,7 +37,8 @@ public record Promise(
         @Nullable LocalDate from,
         @Nullable LocalDate until,
         String purpose,
-        List<String> evidence) {
+        List<String> evidence,
+        @Nullable LocalDate pledgedOn) {
 
     public Promise {
         amount = Plain.number(amount);
@@ -60,7 +64,8 @@ public record Promise(
                 null,
                 null,
                 purpose,
-                List.of());
+                List.of(),
+                null);
     }
 
     public static Promise inKind(
@@ -84,7 +89,72 @@ public record Promise(
                 null,
                 null,
                 purpose,
-                List.of());
+                List.of(),
+                null);
+    }
+
+    /** The same promise, made on that day. */
+    Promise on(@Nullable LocalDate day) {
+        return new Promise(
+                organisation,
+                source,
+                inKind,
+                measure,
+                amount,
+                currency,
+                told,
+                due,
+                from,
+                until,
+                purpose,
+                evidence,
+                day);
+    }
+
+    /** The same promise with the period in which its money may be used. */
+    Promise usable(@Nullable LocalDate first, @Nullable LocalDate last) {
+        return new Promise(
+                organisation,
+                source,
+                inKind,
+                measure,
+                amount,
+                currency,
+                told,
+                due,
+                first,
+                last,
+                purpose,
+                evidence,
+                pledgedOn);
+    }
+
+    /** The terms of a stored contribution. */
+    static Promise of(Contribution it) {
+        return new Promise(
+                it.organisation(),
+                it.source(),
+                it.inKind(),
+                it.measure(),
+                it.amount(),
+                it.currency(),
+                it.signed() ? ContributionStatus.SIGNED : ContributionStatus.PROMISED,
+                it.due(),
+                it.from(),
+                it.until(),
+                it.purpose(),
+                it.evidence(),
+                it.pledgedOn());
+    }
+
+    /** Identifies the terms that a row of a phase or project form holds. It is stored, so its formula must not change. */
+    String terms() {
+        String all = Stream.of(organisation, source, inKind, amount, currency, signed(), due, from, until, purpose)
+                .map(String::valueOf)
+                .collect(Collectors.joining("|"));
+        return UUID.nameUUIDFromBytes(all.getBytes(StandardCharsets.UTF_8))
+                .toString()
+                .replace("-", "");
     }
 
     /** The same giver gives the same for the same purpose; amount and days may differ. */
@@ -98,12 +168,7 @@ public record Promise(
 
     /** Nothing but how far it has come differs. */
     boolean tells(Contribution it) {
-        return corrects(it)
-                && amount.compareTo(it.amount()) == 0
-                && Objects.equals(due, it.due())
-                && Objects.equals(from, it.from())
-                && Objects.equals(until, it.until())
-                && signed() == it.signed();
+        return terms().equals(of(it).terms());
     }
 
     boolean signed() {

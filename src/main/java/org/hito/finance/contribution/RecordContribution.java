@@ -4,23 +4,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
-import org.hito.form.FieldError;
+import org.hito.finance.ledger.AmountDoubts;
+import org.hito.finance.period.MoneyChanges;
 import org.hito.form.FormOption;
 import org.hito.initiative.OwnInitiatives;
 import org.hito.initiative.TeamAccess;
-import org.hito.organisation.register.ActorRegister;
-import org.hito.organisation.register.Organisations;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.TaxId;
-import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
@@ -44,30 +42,33 @@ public class RecordContribution implements FormCommand<OwnInitiatives, Contribut
 
     private final TeamAccess access;
     private final Contributions contributions;
-    private final ActorRegister register;
-    private final Organisations organisations;
+    private final Contributors contributors;
+    private final AmountDoubts doubts;
     private final ProjectsFunded projects;
     private final CommunityCalendar calendar;
     private final MessageSource texts;
     private final JsonMapper json;
+    private final MoneyChanges changes;
 
     RecordContribution(
             TeamAccess access,
             Contributions contributions,
-            ActorRegister register,
-            Organisations organisations,
+            Contributors contributors,
+            AmountDoubts doubts,
             ProjectsFunded projects,
             CommunityCalendar calendar,
             MessageSource texts,
-            JsonMapper json) {
+            JsonMapper json,
+            MoneyChanges changes) {
         this.access = access;
         this.contributions = contributions;
-        this.register = register;
-        this.organisations = organisations;
+        this.contributors = contributors;
+        this.doubts = doubts;
         this.projects = projects;
         this.calendar = calendar;
         this.texts = texts;
         this.json = json;
+        this.changes = changes;
     }
 
     @Override
@@ -86,15 +87,21 @@ public class RecordContribution implements FormCommand<OwnInitiatives, Contribut
     }
 
     @Override
+    public TaskForms.Handed adjust(TaskForms.Handed form, OwnInitiatives initiatives) {
+        return changes.adjust(form, initiatives.first().id());
+    }
+
+    @Override
     public Contribution execute(OwnInitiatives initiatives, FormInput input) {
-        RecordContributionForm form = input.validate(RecordContributionForm.class, this::unregistered);
-        String typed = form.contributor().strip();
-        Optional<String> registered = organisations.withTaxId(typed);
+        RecordContributionForm form = input.validate(RecordContributionForm.class, contributors::check);
         UUID initiative = UUID.fromString(form.initiative());
         projects.lock(form.projectId());
         projects.takes(form.projectId()).require();
-        return contributions.promise(
-                initiative, form.projectId(), FORM, form.by(contributor(initiative, registered.orElse(typed))));
+        doubts.checkPledge(initiative, null, form.amount(), form.currency());
+        Stream.of(form.pledgedOn(), form.due()).filter(Objects::nonNull).forEach(doubts::checkDate);
+        Promise promise = form.by(contributors.resolve(initiative, form.contributor()))
+                .on(Objects.requireNonNullElseGet(form.pledgedOn(), calendar::today));
+        return contributions.promise(initiative, form.projectId(), FORM, promise, form.grounds());
     }
 
     @Override
@@ -112,23 +119,5 @@ public class RecordContribution implements FormCommand<OwnInitiatives, Contribut
                 .sorted(Map.Entry.comparingByValue())
                 .forEach(it -> all.add(new FormOption(it.getKey().toString(), it.getValue())));
         return all;
-    }
-
-    /** A tax id names an organisation of the register, or nobody. */
-    private List<FieldError> unregistered(Answers answers) {
-        return answers
-                .text("contributor")
-                .map(String::strip)
-                .filter(it -> TaxId.read(it).isPresent()
-                        && organisations.withTaxId(it).isEmpty())
-                .map(it -> FieldError.of("contributor", "option"))
-                .stream()
-                .toList();
-    }
-
-    /** An organisation that is not registered yet is. */
-    private UUID contributor(UUID initiative, String name) {
-        return Objects.requireNonNull(register.parts(initiative, List.of(name)).get(name))
-                .organisation();
     }
 }

@@ -22,9 +22,11 @@ public record RecordContributionForm(
         BigDecimal amount,
         String currency,
         @Nullable Boolean signed,
-        LocalDate due,
+        @Nullable LocalDate due,
         String purpose,
-        @Nullable List<String> evidence) {
+        @Nullable List<String> evidence,
+        @Nullable LocalDate pledgedOn,
+        @Nullable String grounds) {
 
     /** In the place of a project: the contribution is for the initiative itself. */
     static final String NO_PROJECT = "INITIATIVE";
@@ -47,6 +49,7 @@ public record RecordContributionForm(
                 null,
                 null,
                 purpose.strip(),
-                Objects.requireNonNullElse(evidence, List.of()));
+                Objects.requireNonNullElse(evidence, List.of()),
+                pledgedOn);
     }
 }

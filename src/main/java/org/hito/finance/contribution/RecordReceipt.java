@@ -8,6 +8,7 @@ import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.core.annotation.Order;
 
 /** Records what was received of a contribution. Cash may exceed the pledge; a contribution in kind may not. */
@@ -48,6 +49,11 @@ public class RecordReceipt implements FormCommand<Contribution, Contribution> {
     @Override
     public FormPrefill prefill(Contribution contribution) {
         return movements.prefill(contribution, contribution.outstanding());
+    }
+
+    @Override
+    public TaskForms.Handed adjust(TaskForms.Handed form, Contribution contribution) {
+        return movements.adjust(form, contribution);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package org.hito.finance.contribution;
 
+import java.math.BigDecimal;
+import java.util.Objects;
 import org.hito.command.CommandRoute;
 import org.hito.finance.ledger.Movement;
 import org.hito.initiative.TeamAccess;
@@ -8,6 +10,7 @@ import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.core.annotation.Order;
 
 /** Records an expense from a contribution. No more can be spent than was received. */
@@ -25,11 +28,13 @@ public class SpendContribution implements FormCommand<Contribution, Contribution
     private final MoveContribution movements;
     private final ProjectsFunded projects;
     private final TeamAccess team;
+    private final Balances balances;
 
-    SpendContribution(MoveContribution movements, ProjectsFunded projects, TeamAccess team) {
+    SpendContribution(MoveContribution movements, ProjectsFunded projects, TeamAccess team, Balances balances) {
         this.movements = movements;
         this.projects = projects;
         this.team = team;
+        this.balances = balances;
     }
 
     @Override
@@ -40,22 +45,31 @@ public class SpendContribution implements FormCommand<Contribution, Contribution
     @Override
     public Permission precondition(Contribution contribution) {
         Permission funded = projects.moves(contribution.project())
-                .unless(contribution.left().signum() == 0, () -> BeyondContribution.received(contribution));
+                .unless(contribution.unspent().signum() == 0, () -> BeyondContribution.received(contribution));
         return funded.isGranted() ? projects.spends(contribution) : funded;
     }
 
     @Override
     public FormPrefill prefill(Contribution contribution) {
-        return movements.prefill(contribution, projects.free(contribution));
+        BigDecimal balance = balances.of(contribution).left();
+        return movements.prefill(
+                contribution, projects.limit(contribution).map(balance::min).orElse(balance));
+    }
+
+    @Override
+    public TaskForms.Handed adjust(TaskForms.Handed form, Contribution contribution) {
+        return movements.adjust(form, contribution);
     }
 
     @Override
     public Contribution execute(Contribution contribution, FormInput input) {
         return movements.record(Movement.Kind.SPENT, contribution, input, expense -> {
-            if (expense.amount().compareTo(contribution.left()) > 0) {
+            if (expense.amount().compareTo(contribution.unspent()) > 0) {
                 throw BeyondContribution.received(contribution);
             }
-            projects.spend(contribution, expense);
+            if (contribution.inProjectBudget()) {
+                projects.owner().requireReleased(Objects.requireNonNull(contribution.project()), expense.amount());
+            }
         });
     }
 }

@@ -9,6 +9,7 @@ import org.hito.command.Irreversible;
 import org.hito.command.None;
 import org.hito.command.Redirect;
 import org.hito.command.SentGrounds;
+import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -31,14 +32,21 @@ public class WithdrawContribution implements InputCommand<Contribution, SentGrou
     private final TeamAccess access;
     private final ContributionTrail trail;
     private final Clock clock;
+    private final MoneyChanges changes;
 
     WithdrawContribution(
-            ContributionTable table, ProjectsFunded projects, TeamAccess access, ContributionTrail trail, Clock clock) {
+            ContributionTable table,
+            ProjectsFunded projects,
+            TeamAccess access,
+            ContributionTrail trail,
+            Clock clock,
+            MoneyChanges changes) {
         this.table = table;
         this.projects = projects;
         this.access = access;
         this.trail = trail;
         this.clock = clock;
+        this.changes = changes;
     }
 
     @Override
@@ -58,6 +66,7 @@ public class WithdrawContribution implements InputCommand<Contribution, SentGrou
     public None execute(Contribution contribution, SentGrounds input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
+        changes.announce(contribution.initiative(), grounds, contribution.day(), contribution.expectedOn());
         Instant now = clock.instant();
         table.withdraw(contribution.id(), now);
         trail.withdrawn(contribution, grounds, now);

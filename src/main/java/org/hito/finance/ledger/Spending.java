@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -29,4 +30,24 @@ public record Spending(
         @Nullable UUID contribution,
         List<String> evidence,
         UUID recordedBy,
-        Instant recordedAt) {}
+        Instant recordedAt) {
+
+    /** The project's expense with the id and the values of this movement. */
+    public static Spending of(UUID project, Movement it, @Nullable String purpose, @Nullable UUID contribution) {
+        return new Spending(
+                it.id(),
+                project,
+                it.amount(),
+                it.day(),
+                it.concept(),
+                it.payee(),
+                it.contractNumber(),
+                it.invoiceNumber(),
+                it.budgetLine(),
+                purpose,
+                contribution,
+                it.evidence(),
+                Objects.requireNonNull(it.recordedBy()),
+                it.recordedAt());
+    }
+}

@@ -22,9 +22,8 @@ public class Spendings {
 
     /** An SQL expression for what the project with the id in this column has spent. */
     public static String totalQuery(String column) {
-        return "(SELECT coalesce(sum(amount), 0) FROM project_spending s WHERE s.project = " + column + ")";
+        return "(SELECT coalesce(sum(amount), 0) FROM finance_project_expense s WHERE s.project = " + column + ")";
     }
-
 
     private static final Rows<Spending> ROW = Rows.of(Spending.class);
 
@@ -41,7 +40,7 @@ public class Spendings {
         Cursor cursor = Cursor.parse(after, 2);
         List<Spending> rows = jdbc.sql(
                         """
-                        SELECT * FROM project_spending WHERE project = :project
+                        SELECT * FROM finance_project_expense WHERE project = :project
                           AND (:at::timestamptz IS NULL OR (recorded_at, id) < (:at::timestamptz, :id::uuid))
                         ORDER BY recorded_at DESC, id DESC LIMIT :rows
                         """)
@@ -56,14 +55,14 @@ public class Spendings {
 
     /** Oldest first. */
     public List<Spending> all(UUID project) {
-        return jdbc.sql("SELECT * FROM project_spending WHERE project = ? ORDER BY recorded_at, id")
+        return jdbc.sql("SELECT * FROM finance_project_expense WHERE project = ? ORDER BY recorded_at, id")
                 .param(project)
                 .query(ROW)
                 .list();
     }
 
     public BigDecimal total(UUID project) {
-        return jdbc.sql("SELECT coalesce(sum(amount), 0) FROM project_spending WHERE project = ?")
+        return jdbc.sql("SELECT coalesce(sum(amount), 0) FROM finance_project_expense WHERE project = ?")
                 .param(project)
                 .query(BigDecimal.class)
                 .single();

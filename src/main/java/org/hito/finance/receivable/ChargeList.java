@@ -43,7 +43,13 @@ public class ChargeList implements ServiceIncome, SubjectLoader<Charge> {
     private final Past past;
     private final ChargedServices deliveries;
 
-    ChargeList(ChargeTable table, PaymentTable payments, ChargeChangeTable changes, TeamAccess access, Past past, ChargedServices deliveries) {
+    ChargeList(
+            ChargeTable table,
+            PaymentTable payments,
+            ChargeChangeTable changes,
+            TeamAccess access,
+            Past past,
+            ChargedServices deliveries) {
         this.table = table;
         this.payments = payments;
         this.changes = changes;
@@ -77,6 +83,11 @@ public class ChargeList implements ServiceIncome, SubjectLoader<Charge> {
     /** In their order; for whoever sees the charge. */
     public List<Payment> payments(Charge charge) {
         return payments.of(charge.id());
+    }
+
+    /** For whoever sees the charge. */
+    public List<AnnulledPayment> annulledPayments(Charge charge) {
+        return payments.annulled(charge.id());
     }
 
     /** What was decided about it, the last first; for whoever sees the charge. */

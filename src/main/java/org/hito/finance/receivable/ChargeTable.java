@@ -30,10 +30,11 @@ class ChargeTable {
     private static final String CHARGES =
             """
             (SELECT c.*, %s AS status
-             FROM (SELECT d.*, i.name AS initiative_name, o.name AS firm, p.paid FROM (%s) d
-                   CROSS JOIN LATERAL (SELECT coalesce(sum(amount), 0) AS paid FROM service_payment WHERE delivery = d.id) p
+             FROM (SELECT d.*, i.name AS initiative_name, o.name AS firm, p.paid FROM finance_charge d
+                   CROSS JOIN LATERAL (SELECT coalesce(sum(amount), 0) AS paid FROM finance_payment WHERE delivery = d.id) p
                    JOIN initiative_view i ON i.id = d.initiative JOIN organisation_view o ON o.id = d.organisation) c) charge
-            """;
+            """
+                    .formatted(STATUS);
 
     /**
      * The same columns as far as filters and sums need them: nobody's name is read. How many are in which status the database can only guess;
@@ -42,8 +43,8 @@ class ChargeTable {
     private static final String BRIEF =
             """
             (SELECT c.*, %s AS status
-             FROM (SELECT d.id, d.amount, d.currency, d.pay_by, d.written_off, coalesce(p.paid, 0) AS paid FROM (%s) d
-               LEFT JOIN (SELECT delivery, sum(amount) AS paid FROM service_payment GROUP BY delivery) p ON p.delivery = d.id
+             FROM (SELECT d.id, d.amount, d.currency, d.pay_by, d.written_off, coalesce(p.paid, 0) AS paid FROM finance_charge d
+               LEFT JOIN (SELECT delivery, sum(amount) AS paid FROM finance_payment GROUP BY delivery) p ON p.delivery = d.id
                WHERE true%s OFFSET 0) c) charge
             """;
 
@@ -74,7 +75,7 @@ class ChargeTable {
     }
 
     Optional<Charge> find(UUID delivery) {
-        return ReadOnce.read(new One(delivery), () -> asked("SELECT * FROM " + charges() + " WHERE id = :id")
+        return ReadOnce.read(new One(delivery), () -> asked("SELECT * FROM " + CHARGES + " WHERE id = :id")
                 .param("id", delivery)
                 .query(ROW)
                 .optional());
@@ -84,8 +85,7 @@ class ChargeTable {
 
     Map<UUID, String> services(Collection<UUID> ids) {
         return jdbc
-                .sql(
-                        "SELECT id, service_name FROM (" + deliveries.query() + ") d WHERE id = ANY (?)")
+                .sql("SELECT id, service_name FROM finance_charge WHERE id = ANY (?)")
                 .param(ids.toArray(UUID[]::new))
                 .query((row, n) -> Map.entry(row.getObject(1, UUID.class), row.getString(2)))
                 .list()
@@ -95,7 +95,7 @@ class ChargeTable {
 
     /** All that a firm owes or paid, what is to be paid first before the rest. */
     List<Charge> ofFirm(UUID organisation) {
-        return asked("SELECT * FROM " + charges() + " WHERE organisation = :firm ORDER BY status = 'PAID', pay_by, id")
+        return asked("SELECT * FROM " + CHARGES + " WHERE organisation = :firm ORDER BY status = 'PAID', pay_by, id")
                 .param("firm", organisation)
                 .query(ROW)
                 .list();
@@ -110,7 +110,7 @@ class ChargeTable {
     /** Those that are to be paid first come first, a page and one row more. */
     List<Charge> page(Filter filter, @Nullable Cursor after, int rows) {
         var query = filtered(
-                        "SELECT * FROM " + charges() + " WHERE id IN (SELECT id FROM " + brief(filter)
+                        "SELECT * FROM " + CHARGES + " WHERE id IN (SELECT id FROM " + brief(filter)
                                 + (after == null ? "" : " AND (pay_by, id) > (:payBy, :id)")
                                 + " ORDER BY pay_by, id LIMIT :rows) ORDER BY pay_by, id",
                         filter)
@@ -130,15 +130,16 @@ class ChargeTable {
                 .list();
     }
 
-    private String charges() {
-        return CHARGES.formatted(STATUS, deliveries.query());
+    /** The SQL for the status of the charge with this alias. */
+    static String status(String alias) {
+        return STATUS.replace("c.", alias + ".");
     }
 
-    private String brief(Filter filter) {
+    private static String brief(Filter filter) {
         String which = (filter.initiative() == null ? "" : " AND d.initiative = :initiative")
                 + (filter.firm() == null ? "" : " AND d.organisation = :firm")
                 + (filter.seen() ? " AND " + SEEN : "");
-        return BRIEF.formatted(STATUS, deliveries.query(), which)
+        return BRIEF.formatted(STATUS, which)
                 + (filter.statuses().isEmpty() ? " WHERE true" : " WHERE status = ANY (:statuses)");
     }
 

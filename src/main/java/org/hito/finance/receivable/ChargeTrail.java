@@ -27,6 +27,12 @@ class ChargeTrail {
                 .evidence(evidence));
     }
 
+    TrailEntry annulled(Charge it, Payment payment) {
+        return entry("actor.payment-annulled", it)
+                .with("payment", payment.id().toString())
+                .with("amount", payment.amount());
+    }
+
     void corrected(Charge before, Charge now, String grounds) {
         trail.record(entry("actor.charge-corrected", now)
                 .with("price", now.amount())

@@ -4,14 +4,8 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.UUID;
 
-/** The deliveries of services that have a price. The firms module owns them and implements this interface. */
+/** The deliveries of services that have a price. The view {@code finance_charge} lists them, and the firms module changes them. */
 public interface ChargedServices {
-
-    /**
-     * SQL to embed in another statement. It selects {@code id, service, service_name, initiative, organisation, day, amount, currency,
-     * pay_by} and {@code written_off} for each such delivery.
-     */
-    String query();
 
     /** The table that keeps the earlier versions of a delivery. */
     String table();

@@ -53,7 +53,8 @@ public class CorrectCharge implements FormCommand<Charge, Charge>, Edit<Charge> 
             CurrentActor currentActor,
             Clock clock,
             JsonMapper json,
-            TeamAccess team, ChargedServices services) {
+            TeamAccess team,
+            ChargedServices services) {
         this.charges = charges;
         this.changes = changes;
         this.trail = trail;

@@ -18,4 +18,8 @@ public record Payment(
         BigDecimal amount,
         List<String> evidence,
         UUID recordedBy,
-        Instant recordedAt) {}
+        Instant recordedAt) {
+
+    /** The name under which payments are corrected and annulled. */
+    public static final String TYPE = "payment";
+}

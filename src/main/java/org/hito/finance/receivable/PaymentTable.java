@@ -2,6 +2,7 @@ package org.hito.finance.receivable;
 
 import java.sql.Timestamp;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -20,9 +21,29 @@ class PaymentTable {
     }
 
     List<Payment> of(UUID delivery) {
-        return jdbc.sql("SELECT * FROM service_payment WHERE delivery = ? ORDER BY day, recorded_at, id")
+        return jdbc.sql("SELECT * FROM finance_payment WHERE delivery = ? ORDER BY day, recorded_at, id")
                 .param(delivery)
                 .query(ROW)
+                .list();
+    }
+
+    /** Also finds an annulled payment. */
+    Optional<Payment> find(UUID id) {
+        return jdbc.sql("SELECT * FROM service_payment WHERE id = ?")
+                .param(id)
+                .query(ROW)
+                .optional();
+    }
+
+    /** The annulled payments of a charge, oldest first. */
+    List<AnnulledPayment> annulled(UUID delivery) {
+        return jdbc.sql(
+                        """
+                        SELECT p.id, p.day, p.amount, a.grounds, a.replaced_by FROM service_payment p
+                        JOIN annulment a ON a.record = p.id AND a.type = ? WHERE p.delivery = ? ORDER BY a.at, p.id
+                        """)
+                .params(Payment.TYPE, delivery)
+                .query(Rows.of(AnnulledPayment.class))
                 .list();
     }
 

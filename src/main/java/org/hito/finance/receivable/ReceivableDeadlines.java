@@ -7,12 +7,6 @@ import org.springframework.stereotype.Component;
 @Component
 class ReceivableDeadlines implements DeadlineSource {
 
-    private final ChargedServices deliveries;
-
-    ReceivableDeadlines(ChargedServices deliveries) {
-        this.deliveries = deliveries;
-    }
-
     @Override
     public String kind() {
         return "PAYMENT";
@@ -22,10 +16,10 @@ class ReceivableDeadlines implements DeadlineSource {
     public String rows() {
         return """
                 SELECT p.delivery AS id, p.due AS day, p.initiative, '/charges/' || p.delivery AS path,
-                  (SELECT o.name || ': ' || c.service_name FROM (%s) c
+                  (SELECT o.name || ': ' || c.service_name FROM finance_charge c
                    JOIN organisation_view o ON o.id = c.organisation WHERE c.id = p.delivery) AS title
                 FROM service_charge_due p
-                """.formatted(deliveries.query());
+                """;
     }
 
     @Override

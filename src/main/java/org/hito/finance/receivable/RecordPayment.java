@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.command.CommandRoute;
+import org.hito.finance.period.MoneyChanges;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
@@ -16,6 +17,7 @@ import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.annotation.Order;
 import tools.jackson.databind.json.JsonMapper;
@@ -42,6 +44,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final JsonMapper json;
+    private final MoneyChanges changes;
 
     RecordPayment(
             TeamAccess access,
@@ -52,7 +55,8 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
             CurrentActor currentActor,
             CommunityCalendar calendar,
             Clock clock,
-            JsonMapper json) {
+            JsonMapper json,
+            MoneyChanges changes) {
         this.access = access;
         this.charges = charges;
         this.payments = payments;
@@ -62,6 +66,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
         this.calendar = calendar;
         this.clock = clock;
         this.json = json;
+        this.changes = changes;
     }
 
     @Override
@@ -84,22 +89,27 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
     }
 
     @Override
+    public TaskForms.Handed adjust(TaskForms.Handed form, Charge charge) {
+        return changes.adjust(form, charge.initiative());
+    }
+
+    @Override
     public Charge execute(Charge charge, FormInput input) {
         RecordPaymentForm form = input.validate(RecordPaymentForm.class, answers -> wrong(charge, answers));
-        UUID id = charge.id();
         if (form.amount().compareTo(charge.left()) > 0) {
             throw new BeyondDue(charge);
         }
+        changes.announce(charge.initiative(), form.grounds(), form.day());
+        return add(charge, UUID.randomUUID(), form, input.evidence());
+    }
+
+    /** Also stores the payment that corrects another. */
+    Charge add(Charge charge, UUID paymentId, RecordPaymentForm form, Map<String, String> evidence) {
+        UUID id = charge.id();
         Payment payment = new Payment(
-                UUID.randomUUID(),
-                id,
-                form.day(),
-                form.amount(),
-                form.evidence(),
-                currentActor.person(),
-                clock.instant());
+                paymentId, id, form.day(), form.amount(), form.evidence(), currentActor.person(), clock.instant());
         payments.add(payment);
-        trail.paid(charge, payment, input.evidence());
+        trail.paid(charge, payment, evidence);
         Charge now = charges.get(id);
         if (now.settled()) {
             events.publishEvent(new ChargeSettled(id));
@@ -108,7 +118,7 @@ public class RecordPayment implements FormCommand<Charge, Charge> {
     }
 
     /** A firm may pay in advance, but a date more than a year before the delivery counts as a typing error. */
-    private List<FieldError> wrong(Charge charge, Answers answers) {
+    List<FieldError> wrong(Charge charge, Answers answers) {
         List<FieldError> errors = new ArrayList<>(answers.notAhead("day", calendar));
         errors.addAll(answers.notBefore("day", charge.day().minusYears(1)));
         return errors;

@@ -3,6 +3,7 @@ package org.hito.finance.receivable;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What recording a payment of a firm asks for. */
-public record RecordPaymentForm(LocalDate day, BigDecimal amount, List<String> evidence) {}
+public record RecordPaymentForm(LocalDate day, BigDecimal amount, List<String> evidence, @Nullable String grounds) {}

@@ -43,7 +43,8 @@ public class WriteOffCharge implements FormCommand<Charge, None> {
             ApplicationEventPublisher events,
             CurrentActor currentActor,
             Clock clock,
-            TeamAccess team, ChargedServices services) {
+            TeamAccess team,
+            ChargedServices services) {
         this.changes = changes;
         this.trail = trail;
         this.events = events;

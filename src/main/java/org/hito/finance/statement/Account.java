@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  * One contribution in the period.
  *
  * @param inKind null for cash
- * @param outstanding pledged but not received by the end of the period
+ * @param pledged without the part that was written off by the end of the period
+ * @param lapsed pledged but not received when its project or initiative ended
+ * @param outstanding pledged and still expected at the end of the period
  * @param balance openingBalance + received - spent - spentByProjects
  */
 @Schema(name = "StatementContribution")
@@ -28,6 +30,8 @@ public record Account(
         List<String> evidence,
         String currency,
         BigDecimal pledged,
+        BigDecimal writtenOff,
+        BigDecimal lapsed,
         BigDecimal outstanding,
         BigDecimal openingBalance,
         BigDecimal received,

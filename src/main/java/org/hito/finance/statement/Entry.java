@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import org.hito.finance.ledger.LedgerEntry;
 import org.jspecify.annotations.Nullable;
 
 /** A receipt or an expense as it was recorded, with its whole amount. */
@@ -18,4 +19,18 @@ public record Entry(
         @Nullable String contractNumber,
         @Nullable String invoiceNumber,
         @Nullable String budgetLine,
-        List<String> evidence) {}
+        List<String> evidence) {
+
+    static Entry of(LedgerEntry it) {
+        return new Entry(
+                it.id(),
+                it.day(),
+                it.amount(),
+                it.concept(),
+                it.payee(),
+                it.contractNumber(),
+                it.invoiceNumber(),
+                it.budgetLine(),
+                it.evidence());
+    }
+}

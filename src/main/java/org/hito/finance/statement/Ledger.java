@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,11 +13,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.hito.finance.allocation.AvailableCashRule;
-import org.hito.finance.allocation.AvailableCashRule.CashFlow;
 import org.hito.finance.allocation.AvailableCashRule.Share;
-import org.hito.finance.allocation.AvailableCashRule.SharedExpense;
 import org.hito.finance.contribution.InKind;
+import org.hito.finance.ledger.LedgerEntry;
+import org.hito.finance.ledger.SharedExpenses;
 import org.hito.organisation.register.Plain;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.LinkedMultiValueMap;
@@ -25,6 +25,7 @@ import org.springframework.util.MultiValueMap;
 /** Receipts and expenses with the shared expenses divided. It computes balances without reading the database. */
 public final class Ledger {
 
+    /** @param endedOn the last day of its project or its initiative, or null */
     public record Pledge(
             UUID id,
             UUID initiative,
@@ -37,52 +38,36 @@ public final class Ledger {
             @Nullable LocalDate until,
             List<String> evidence,
             String currency,
-            BigDecimal amount) {}
+            BigDecimal amount,
+            List<WriteOff> writeOffs,
+            @Nullable LocalDate endedOn) {}
 
-    /** @param pool the project whose shared expenses this contribution pays; null unless it is cash in pesos for a project */
-    record Posting(UUID contribution, @Nullable UUID pool, boolean receipt, Entry entry) {
-
-        CashFlow flow() {
-            return new CashFlow(
-                    contribution,
-                    entry.day(),
-                    receipt ? entry.amount() : entry.amount().negate());
-        }
-
-        Line line() {
-            return new Line(receipt ? LineKind.RECEIPT : LineKind.EXPENSE, entry.day(), entry.amount(), entry);
-        }
-    }
+    public record WriteOff(LocalDate day, BigDecimal amount) {}
 
     private final MultiValueMap<UUID, Line> linesByContribution = new LinkedMultiValueMap<>();
-    private final MultiValueMap<UUID, Share> sharesByProject = new LinkedMultiValueMap<>();
-    private final Map<UUID, List<Entry>> expensesByProject;
+    private final MultiValueMap<UUID, Entry> expensesByProject = new LinkedMultiValueMap<>();
+    private final Map<UUID, List<Share>> sharesByProject;
 
-    /** Both arguments are in the order of recording. The postings include those of every funder of the projects. */
-    Ledger(List<Posting> postings, Map<UUID, List<Entry>> expensesByProject) {
-        this.expensesByProject = expensesByProject;
-        MultiValueMap<UUID, CashFlow> flows = new LinkedMultiValueMap<>();
-        for (Posting posting : postings) {
-            linesByContribution.add(posting.contribution(), posting.line());
-            if (posting.pool() != null) {
-                flows.add(posting.pool(), posting.flow());
+    /** @param entries in the order in which the lines of one day are listed. They include those of every funder of the projects */
+    Ledger(List<LedgerEntry> entries) {
+        Map<UUID, Entry> shared = new HashMap<>();
+        for (LedgerEntry it : entries) {
+            Entry entry = Entry.of(it);
+            if (it.contribution() == null) {
+                expensesByProject.add(Objects.requireNonNull(it.project()), entry);
+                shared.put(it.id(), entry);
+            } else {
+                LineKind kind = it.receipt() ? LineKind.RECEIPT : LineKind.EXPENSE;
+                linesByContribution.add(it.contribution(), new Line(kind, it.day(), it.amount(), entry));
             }
         }
-        flows.forEach(this::divide);
-    }
-
-    private void divide(UUID project, List<CashFlow> flows) {
-        Map<UUID, Entry> entries = expenses(project).collect(Collectors.toMap(Entry::id, it -> it));
-        List<SharedExpense> shared = expenses(project)
-                .map(it -> new SharedExpense(it.id(), it.day(), it.amount()))
-                .toList();
-        for (Share share : AvailableCashRule.divide(flows, shared)) {
-            Entry expense = Objects.requireNonNull(entries.get(share.expense()));
-            sharesByProject.add(project, share);
+        sharesByProject = SharedExpenses.divide(entries);
+        sharesByProject.values().stream().flatMap(List::stream).forEach(share -> {
+            Entry expense = Objects.requireNonNull(shared.get(share.expense()));
             linesByContribution.add(
                     share.contribution(),
                     new Line(LineKind.PROJECT_SHARE, share.day(), Plain.number(share.amount()), expense));
-        }
+        });
     }
 
     /** The accounts of the pledges that were made, and not withdrawn, by the end of the period. */
@@ -103,6 +88,13 @@ public final class Ledger {
         }
         List<Line> lines =
                 toDate.stream().filter(it -> scope.contains(it.day())).toList();
+        BigDecimal writtenOff = sum(pledge.writeOffs().stream()
+                .filter(it -> scope.reaches(it.day()))
+                .map(WriteOff::amount));
+        BigDecimal pledged = Plain.number(pledge.amount().subtract(writtenOff));
+        BigDecimal unreceived =
+                Plain.number(pledged.subtract(sum(toDate, LineKind.RECEIPT)).max(BigDecimal.ZERO));
+        boolean lapsed = pledge.endedOn() != null && scope.reaches(pledge.endedOn());
         return Optional.of(new Account(
                 pledge.id(),
                 pledge.initiative(),
@@ -114,8 +106,10 @@ public final class Ledger {
                 pledge.until(),
                 pledge.evidence(),
                 pledge.currency(),
-                pledge.amount(),
-                pledge.amount().subtract(sum(toDate, LineKind.RECEIPT)).max(BigDecimal.ZERO),
+                pledged,
+                writtenOff,
+                lapsed ? unreceived : BigDecimal.ZERO,
+                lapsed ? BigDecimal.ZERO : unreceived,
                 balance(toDate.stream().filter(it -> !scope.contains(it.day()))),
                 sum(lines, LineKind.RECEIPT),
                 sum(lines, LineKind.EXPENSE),
@@ -142,6 +136,8 @@ public final class Ledger {
                 .forEach((currency, same) -> totals.add(new Total(
                         currency,
                         sum(same.stream().map(Account::pledged)),
+                        sum(same.stream().map(Account::writtenOff)),
+                        sum(same.stream().map(Account::lapsed)),
                         sum(same.stream().map(Account::outstanding)),
                         sum(same.stream().map(Account::openingBalance)),
                         sum(same.stream().map(Account::received)),

@@ -1,35 +1,34 @@
 package org.hito.finance.statement;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.finance.ledger.Spendings;
+import org.hito.finance.contribution.Contributions;
+import org.hito.finance.ledger.LedgerEntries;
+import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.statement.Ledger.Pledge;
-import org.hito.finance.statement.Ledger.Posting;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Rows;
-import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
 
 /** Reads the records behind a statement, with one query for each kind. */
 @Component
 public class LedgerQueries {
 
-    private static final Rows<Entry> ENTRY = Rows.of(Entry.class);
-
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
     private final CommunityCalendar calendar;
+    private final LedgerEntries entries;
 
-    LedgerQueries(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar) {
+    LedgerQueries(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar, LedgerEntries entries) {
         this.jdbc = jdbc;
         this.access = access;
         this.calendar = calendar;
+        this.entries = entries;
     }
 
     /** The funder's pledges to initiatives that the current user works in or audits, oldest first, including withdrawn ones. */
@@ -37,12 +36,16 @@ public class LedgerQueries {
         return access.bindAtWork(jdbc.sql(
                         """
                         SELECT id, initiative, project, purpose, in_kind, signed, until, evidence, currency, amount,
-                          (promised_at AT TIME ZONE :zone)::date AS pledged_on, (withdrawn_at AT TIME ZONE :zone)::date AS withdrawn_on
-                        FROM contribution_now c
-                        WHERE organisation = :funder AND (SELECT %s FROM initiative_view i WHERE i.id = c.initiative) %s %s
+                          coalesce(pledged_on, (promised_at AT TIME ZONE :zone)::date) AS pledged_on,
+                                  (%s AT TIME ZONE :zone)::date AS ended_on,
+                                  (SELECT coalesce(json_agg(json_build_object('day', day, 'amount', written_off)), '[]')
+                                   FROM contribution_write_off WHERE contribution = it.id) AS write_offs, (withdrawn_at AT TIME ZONE :zone)::date AS withdrawn_on
+                        FROM contribution_now it
+                        WHERE organisation = :funder AND (SELECT %s FROM initiative_view i WHERE i.id = it.initiative) %s %s
                         ORDER BY promised_at, purpose, id LIMIT :limit
                         """
                                 .formatted(
+                                        Contributions.ENDED_AT,
                                         InitiativeAccess.SEEN,
                                         scope.initiative() == null ? "" : "AND initiative = :initiative",
                                         scope.chosen().isEmpty() ? "" : "AND id = ANY (:chosen)")))
@@ -55,38 +58,10 @@ public class LedgerQueries {
                 .list();
     }
 
-    /** A project expense that names a contribution is a copy of that contribution's movement, so only the movement is read. */
     public Ledger ledger(List<Pledge> pledges, Set<UUID> projects) {
-        List<Posting> postings = jdbc.sql(
-                        """
-                        SELECT m.*, m.kind = 'RECEIVED' AS receipt, CASE WHEN c.in_kind IS NULL AND c.currency = ? THEN c.project END AS pool
-                        FROM contribution_now c JOIN contribution_movement_view m ON m.contribution = c.id
-                        WHERE (c.id = ANY (?) OR c.project = ANY (?)) AND c.withdrawn_at IS NULL AND NOT m.undone
-                        ORDER BY m.recorded_at, m.id
-                        """)
-                .params(
-                        Spendings.CURRENCY,
-                        pledges.stream().map(Pledge::id).toArray(UUID[]::new),
-                        projects.toArray(UUID[]::new))
-                .query((row, n) -> new Posting(
-                        row.getObject("contribution", UUID.class),
-                        row.getObject("pool", UUID.class),
-                        row.getBoolean("receipt"),
-                        ENTRY.mapRow(row, n)))
-                .list();
-        String shared =
-                """
-                SELECT *, spent_on AS day FROM project_spending_view
-                WHERE project = ANY (?) AND contribution IS NULL ORDER BY recorded_at, id
-                """;
-        return new Ledger(postings, byProject(shared, projects, ENTRY));
-    }
-
-    private <T> Map<UUID, List<T>> byProject(String sql, Set<UUID> projects, RowMapper<T> mapper) {
-        MultiValueMap<UUID, T> found = new LinkedMultiValueMap<>();
-        jdbc.sql(sql).param(projects.toArray(UUID[]::new)).query(row -> {
-            found.add(row.getObject("project", UUID.class), mapper.mapRow(row, 0));
-        });
-        return found;
+        List<LedgerEntry> all =
+                new ArrayList<>(entries.of(pledges.stream().map(Pledge::id).toList(), projects));
+        Collections.reverse(all);
+        return new Ledger(all);
     }
 }

@@ -8,6 +8,8 @@ import java.math.BigDecimal;
 public record Total(
         String currency,
         BigDecimal pledged,
+        BigDecimal writtenOff,
+        BigDecimal lapsed,
         BigDecimal outstanding,
         BigDecimal openingBalance,
         BigDecimal received,

@@ -26,7 +26,10 @@ public record Coverage(
     private static final BigDecimal MOST = BigDecimal.valueOf(Integer.MAX_VALUE);
 
     static Coverage of(ResourcePlan plan, Collection<Contribution> contributions) {
-        Sum sum = Sum.of(FundingSummary.operating(contributions, plan.currency()));
+        return of(plan, Sum.of(FundingSummary.operating(contributions, plan.currency())));
+    }
+
+    static Coverage of(ResourcePlan plan, Sum sum) {
         return new Coverage(
                 plan.needed(),
                 plan.currency(),

@@ -11,4 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param overdue the outstanding part of the operating pledges whose due date has passed
  */
 public record CurrencyTotals(
-        String currency, @Nullable Coverage coverage, Sum operating, BigDecimal overdue, Sum projects) {}
+        String currency, @Nullable Coverage coverage, Sum operating, BigDecimal overdue, Sum projects) {
+
+    /** Null if nothing is known to be needed in this currency. */
+    public @Nullable BigDecimal needed() {
+        return coverage == null ? null : coverage.needed();
+    }
+
+    /** The part of the need that nobody has pledged. */
+    public BigDecimal gap() {
+        return coverage == null ? BigDecimal.ZERO : coverage.missing();
+    }
+}

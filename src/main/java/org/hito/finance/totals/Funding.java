@@ -3,8 +3,7 @@ package org.hito.finance.totals;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
-import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionSource;
@@ -32,18 +31,17 @@ public record Funding(
 
     public record BySource(ContributionSource source, String currency, Sum sum) {}
 
-    /** @param ended contributions whose project or initiative has ended: what of them is not here is promised no more */
-    static Funding of(@Nullable ResourcePlan plan, List<Contribution> contributions, Set<UUID> ended, LocalDate today) {
-        FundingSummary summary = FundingSummary.of(plan, contributions, ended, today);
+    static Funding of(@Nullable ResourcePlan plan, List<Contribution> contributions, LocalDate today) {
+        FundingSummary summary = FundingSummary.of(plan, contributions, today);
         return new Funding(
                 plan,
                 plan == null ? null : Coverage.of(plan, contributions),
-                bySource(contributions, ended),
+                bySource(contributions, Funding::expected),
                 bySource(
                         contributions.stream()
                                 .filter(it -> it.project() == null)
                                 .toList(),
-                        Set.of()),
+                        Sum::of),
                 contributions,
                 summary.overdue(),
                 summary.totals());
@@ -54,26 +52,32 @@ public record Funding(
         return new Funding(plan, coverage, sources, operatingSources, List.of(), List.of(), totals);
     }
 
-    private static List<BySource> bySource(List<Contribution> contributions, Set<UUID> ended) {
+    /** Unlike the coverage of a closed initiative, this leaves out what it never received. */
+    private static Sum expected(List<Contribution> all) {
+        return all.stream()
+                .map(it -> new Sum(it.received().add(it.outstanding()), it.received(), it.spent()))
+                .reduce(Sum.ZERO, Sum::plus);
+    }
+
+    private static List<BySource> bySource(List<Contribution> contributions, Function<List<Contribution>, Sum> sum) {
         return contributions.stream()
                 .map(Contribution::currency)
                 .distinct()
                 .sorted()
-                .flatMap(it -> bySource(it, contributions, ended))
+                .flatMap(it -> bySource(it, contributions, sum))
                 .toList();
     }
 
-    private static Stream<BySource> bySource(String currency, List<Contribution> contributions, Set<UUID> ended) {
+    private static Stream<BySource> bySource(
+            String currency, List<Contribution> contributions, Function<List<Contribution>, Sum> sum) {
         return Arrays.stream(ContributionSource.values())
                 .map(source -> new BySource(
                         source,
                         currency,
-                        Sum.of(
-                                contributions.stream()
-                                        .filter(it -> it.source() == source
-                                                && it.currency().equals(currency))
-                                        .toList(),
-                                ended)))
+                        sum.apply(contributions.stream()
+                                .filter(it ->
+                                        it.source() == source && it.currency().equals(currency))
+                                .toList())))
                 .filter(it -> it.sum().promised().signum() > 0);
     }
 }

@@ -2,7 +2,6 @@ package org.hito.finance.totals;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toMap;
-import static java.util.stream.Collectors.toSet;
 
 import java.util.Collection;
 import java.util.List;
@@ -13,8 +12,8 @@ import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.ResourcePlan;
 import org.hito.finance.contribution.ResourcePlans;
-import org.hito.initiative.Initiative;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.ReadOnce;
 import org.springframework.stereotype.Component;
 
 /** Sums the money of several initiatives at once. The caller checks who may read it. */
@@ -31,20 +30,26 @@ public class FundingSummaries {
         this.calendar = calendar;
     }
 
-    /** @param runningProjects the projects of these initiatives that have not ended */
-    public Map<UUID, FundingSummary> of(Collection<Initiative> initiatives, Set<UUID> runningProjects) {
-        List<UUID> ids = initiatives.stream().map(Initiative::id).toList();
-        Map<UUID, ResourcePlan> planOf = plans.ofAll(ids);
-        Map<UUID, List<Contribution>> contributionsOf =
-                contributions.ofAll(ids).stream().collect(groupingBy(Contribution::initiative));
-        return initiatives.stream().collect(toMap(Initiative::id, initiative -> {
-            List<Contribution> all = contributionsOf.getOrDefault(initiative.id(), List.of());
-            Set<UUID> ended = all.stream()
-                    .filter(it -> !initiative.status().open()
-                            || (it.project() != null && !runningProjects.contains(it.project())))
-                    .map(Contribution::id)
-                    .collect(toSet());
-            return FundingSummary.of(planOf.get(initiative.id()), all, ended, calendar.today());
-        }));
+    public Map<UUID, FundingSummary> of(Collection<UUID> initiatives) {
+        Map<UUID, ResourcePlan> planOf = plans(initiatives);
+        Map<UUID, List<Contribution>> contributionsOf = contributions(initiatives);
+        return initiatives.stream()
+                .collect(toMap(
+                        it -> it,
+                        it -> FundingSummary.of(
+                                planOf.get(it), contributionsOf.getOrDefault(it, List.of()), calendar.today())));
     }
+
+    Map<UUID, ResourcePlan> plans(Collection<UUID> initiatives) {
+        return ReadOnce.read(new Plans(Set.copyOf(initiatives)), () -> plans.ofAll(initiatives));
+    }
+
+    Map<UUID, List<Contribution>> contributions(Collection<UUID> initiatives) {
+        return ReadOnce.read(new Pledges(Set.copyOf(initiatives)), () -> contributions.ofAll(initiatives).stream()
+                .collect(groupingBy(Contribution::initiative)));
+    }
+
+    private record Plans(Set<UUID> initiatives) {}
+
+    private record Pledges(Set<UUID> initiatives) {}
 }

@@ -6,8 +6,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ResourcePlan;
@@ -22,10 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record FundingSummary(List<CurrencyTotals> totals, List<Contribution> overdue) {
 
-    /** @param ended ids of the contributions whose project or initiative has ended, so that nothing more is expected */
-    static FundingSummary of(@Nullable ResourcePlan plan, List<Contribution> all, Set<UUID> ended, LocalDate today) {
+    static FundingSummary of(@Nullable ResourcePlan plan, List<Contribution> all, LocalDate today) {
         List<Contribution> overdue = all.stream()
-                .filter(it -> !ended.contains(it.id()) && it.late(today))
+                .filter(it -> it.late(today))
                 .sorted(Comparator.comparing(it -> Objects.requireNonNull(it.due())))
                 .toList();
         List<CurrencyTotals> totals = Stream.concat(
@@ -39,7 +36,7 @@ public record FundingSummary(List<CurrencyTotals> totals, List<Contribution> ove
                         Plain.number(operating(overdue, currency).stream()
                                 .map(Contribution::outstanding)
                                 .reduce(BigDecimal.ZERO, BigDecimal::add)),
-                        Sum.of(forProjects(all, currency), ended)))
+                        Sum.of(forProjects(all, currency))))
                 .toList();
         return new FundingSummary(totals, overdue);
     }

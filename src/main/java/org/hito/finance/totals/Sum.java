@@ -2,32 +2,27 @@ package org.hito.finance.totals;
 
 import java.math.BigDecimal;
 import java.util.Collection;
-import java.util.Set;
-import java.util.UUID;
-import java.util.function.Function;
 import org.hito.finance.contribution.Contribution;
 import org.hito.organisation.register.Plain;
 
-/** What contributions of one currency come to. What came in beyond its promise counts as promised too. */
+/** What contributions of one currency come to. {@link Contribution#pledged} defines what counts as promised. */
 public record Sum(BigDecimal promised, BigDecimal received, BigDecimal spent) {
 
+    static final Sum ZERO = new Sum(BigDecimal.ZERO, BigDecimal.ZERO, BigDecimal.ZERO);
+
+    public Sum {
+        promised = Plain.number(promised);
+        received = Plain.number(received);
+        spent = Plain.number(spent);
+    }
+
     static Sum of(Collection<Contribution> all) {
-        return of(all, Set.of());
+        return all.stream()
+                .map(it -> new Sum(it.pledged(), it.received(), it.spent()))
+                .reduce(ZERO, Sum::plus);
     }
 
-    /** @param ended ids of those of which nothing more comes */
-    static Sum of(Collection<Contribution> all, Set<UUID> ended) {
-        return new Sum(
-                of(
-                        all,
-                        it -> ended.contains(it.id())
-                                ? it.received()
-                                : it.amount().max(it.received())),
-                of(all, Contribution::received),
-                of(all, Contribution::spent));
-    }
-
-    private static BigDecimal of(Collection<Contribution> all, Function<Contribution, BigDecimal> what) {
-        return Plain.number(all.stream().map(what).reduce(BigDecimal.ZERO, BigDecimal::add));
+    Sum plus(Sum other) {
+        return new Sum(promised.add(other.promised), received.add(other.received), spent.add(other.spent));
     }
 }

@@ -25,7 +25,7 @@ class OwedTable {
                   FROM business_question q WHERE q.subject = d.id) AS heard,
                 EXISTS (SELECT 1 FROM business_question q WHERE q.subject = d.id AND q.contact IS NULL AND q.closed_at IS NULL) AS to_call
               FROM service_delivery d JOIN cluster_service s ON s.id = d.service JOIN initiative_view i ON i.id = s.initiative
-              WHERE d.price_amount > coalesce((SELECT sum(p.amount) FROM service_payment p WHERE p.delivery = d.id), 0)
+              WHERE d.price_amount > coalesce((SELECT sum(p.amount) FROM finance_payment p WHERE p.delivery = d.id), 0)
                 AND NOT d.written_off AND i.status NOT IN ('ON_HOLD', 'CLOSED')
             ) owed
             """;

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.hito.annulment.Annulments;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
@@ -23,6 +24,7 @@ import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.PageContent;
 import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.PagePath;
+import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -32,6 +34,7 @@ import org.hito.audit.record.Survivors;
 import org.hito.audit.record.TrailedRows;
 import org.hito.finance.receivable.ChargeChange;
 import org.hito.finance.receivable.ChargeList;
+import org.hito.finance.receivable.Payment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -124,7 +127,12 @@ class ChargeRecords implements RecordDeclaration {
                                 "actor.charge-corrected",
                                 "actor.charge-written-off",
                                 "actor.payment-promised",
+                                "actor.payment-annulled",
                                 "actor.service-paid")
+                        .with(PublishedEvents.of("payment", "/charges/{delivery}", DELIVERY, PAYMENT)
+                                .on("recorded", "actor.service-paid")
+                                .on("annulled", "actor.payment-annulled")
+                                .visibleToTeam())
                         .events(ReadRule.DELIVERY, "actor.service-delivered")
                         .retainedAs(MONEY)
                         .ownedBy("(SELECT initiative FROM cluster_service WHERE id = it.service)")
@@ -144,7 +152,7 @@ class ChargeRecords implements RecordDeclaration {
                                 SELECT d.id, s.initiative, p.evidence AS files
                                 FROM cluster_service s JOIN service_delivery d ON d.service = s.id JOIN service_payment p ON p.delivery = d.id
                                 """))
-                        .shownOn(PageContent.list("/charges", "charge", "payment"))
+                        .shownOn(PageContent.list("/charges", "charge", "payment", Annulments.COMPARISON))
                         .shownOn(PageContent.known(
                                 "/actors/{id}",
                                 "SELECT '/charges/' || id FROM service_delivery WHERE organisation = :id",
@@ -160,6 +168,13 @@ class ChargeRecords implements RecordDeclaration {
 
     private List<Comparison> comparisons() {
         return List.of(
+                Annulments.comparison(
+                        rows,
+                        Payment.TYPE,
+                        "actor.payment-annulled",
+                        "/charges/{id}",
+                        DELIVERY,
+                        "SELECT id, delivery AS page FROM service_payment"),
                 new Comparison(
                         CHARGE,
                         Set.of("actor.service-delivered", "actor.charge-corrected"),

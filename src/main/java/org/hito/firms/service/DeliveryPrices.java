@@ -7,7 +7,7 @@ import org.hito.finance.receivable.ChargedServices;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Gives the finance module the prices of deliveries. */
+/** Lets the finance module change the prices of deliveries. */
 @Component
 class DeliveryPrices implements ChargedServices {
 
@@ -15,15 +15,6 @@ class DeliveryPrices implements ChargedServices {
 
     DeliveryPrices(JdbcClient jdbc) {
         this.jdbc = jdbc;
-    }
-
-    @Override
-    public String query() {
-        return """
-                SELECT d.id, d.service, s.name AS service_name, s.initiative, d.organisation, d.day, d.price_amount AS amount,
-                  d.price_currency AS currency, d.price_pay_by AS pay_by, d.written_off
-                FROM service_delivery d JOIN cluster_service s ON s.id = d.service WHERE d.price_amount IS NOT NULL
-                """;
     }
 
     @Override

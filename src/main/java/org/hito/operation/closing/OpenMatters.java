@@ -4,9 +4,9 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.council.condition.ConditionList;
+import org.hito.finance.contribution.Balances;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.ProjectsFunded;
@@ -32,6 +32,7 @@ public class OpenMatters {
     private final ObjectProvider<OpenAtEnd> others;
     private final Amounts amounts;
     private final MessageSource messages;
+    private final Balances balances;
 
     OpenMatters(
             Projects projects,
@@ -40,7 +41,8 @@ public class OpenMatters {
             ConditionList conditions,
             ObjectProvider<OpenAtEnd> others,
             Amounts amounts,
-            MessageSource messages) {
+            MessageSource messages,
+            Balances balances) {
         this.projects = projects;
         this.contributions = contributions;
         this.funded = funded;
@@ -48,13 +50,17 @@ public class OpenMatters {
         this.others = others;
         this.amounts = amounts;
         this.messages = messages;
+        this.balances = balances;
     }
 
     /** Money that came and was not spent, a line for each giver, as the acting person reads it. */
     public List<Open> money(UUID initiative) {
-        return contributions.of(initiative).stream()
-                .filter(it -> it.cash() && it.left().signum() > 0)
-                .map(it -> Open.of(List.of(it.id()), say("money", amount(it, it.left()), it.contributor())))
+        List<Contribution> all = contributions.of(initiative);
+        Balances.Sheet sheet = balances.of(all);
+        return all.stream()
+                .filter(it -> it.cash() && sheet.of(it).left().signum() > 0)
+                .map(it -> Open.of(
+                        List.of(it.id()), say("money", amount(it, sheet.of(it).left()), it.contributor())))
                 .toList();
     }
 
@@ -76,10 +82,9 @@ public class OpenMatters {
 
     private List<Open> promised(UUID initiative) {
         List<Contribution> all = contributions.of(initiative);
-        Set<UUID> ended = funded.ended(all);
         Map<UUID, String> names = funded.of(initiative);
         return all.stream()
-                .filter(it -> it.open() && it.outstanding().signum() > 0 && !ended.contains(it.id()))
+                .filter(it -> it.open() && it.outstanding().signum() > 0)
                 .map(it -> Open.of(
                         List.of(it.id()),
                         say(

@@ -22,7 +22,8 @@ public class Duplicates {
     private final ServiceHistory services;
     private final ContributionHistory contributions;
 
-    Duplicates(JdbcClient jdbc, Organisations organisations, ServiceHistory services, ContributionHistory contributions) {
+    Duplicates(
+            JdbcClient jdbc, Organisations organisations, ServiceHistory services, ContributionHistory contributions) {
         this.jdbc = jdbc;
         this.organisations = organisations;
         this.services = services;

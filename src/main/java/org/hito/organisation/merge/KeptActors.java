@@ -31,7 +31,10 @@ class KeptActors {
                           OR EXISTS (SELECT 1 FROM (%s) r WHERE initiative = :initiative AND organisation = :organisation)
                           OR EXISTS (SELECT 1 FROM enrolment WHERE initiative = :initiative AND organisation = :organisation AND proposed)
                         """
-                                .formatted(contributions.contributionsQuery(), services.deliveriesQuery(), services.requestsQuery()))
+                                .formatted(
+                                        contributions.contributionsQuery(),
+                                        services.deliveriesQuery(),
+                                        services.requestsQuery()))
                 .param("initiative", initiative)
                 .param("organisation", organisation)
                 .query(Boolean.class)

@@ -3,6 +3,7 @@ package org.hito.project.money;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.hito.finance.contribution.Balances;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.platform.PageLimit;
@@ -30,21 +31,29 @@ class ExpenseSources {
     private final ProjectList projects;
     private final Amounts amounts;
     private final MessageSource messages;
+    private final Balances balances;
 
-    ExpenseSources(Contributions contributions, ProjectList projects, Amounts amounts, MessageSource messages) {
+    ExpenseSources(
+            Contributions contributions,
+            ProjectList projects,
+            Amounts amounts,
+            MessageSource messages,
+            Balances balances) {
         this.contributions = contributions;
         this.projects = projects;
         this.amounts = amounts;
         this.messages = messages;
+        this.balances = balances;
     }
 
     /** Operating funds first, then each active project with the contributions that are reserved for it. */
     List<Source> of(UUID initiative) {
         List<Contribution> unspent = contributions.of(initiative).stream()
-                .filter(it -> it.left().signum() > 0)
+                .filter(it -> it.unspent().signum() > 0)
                 .toList();
+        Balances.Sheet sheet = balances.of(unspent);
         List<Source> sources = new ArrayList<>();
-        unspent.stream().filter(it -> it.project() == null).forEach(it -> sources.add(source(it, it.purpose())));
+        unspent.stream().filter(it -> it.project() == null).forEach(it -> sources.add(source(it, sheet, it.purpose())));
         ProjectFilter active = new ProjectFilter(initiative, null, ProjectStatus.ACTIVE, null);
         PageOf.all(after -> projects.page(active, after, PageLimit.MAX)).forEach(project -> {
             if (project.budget().left().signum() > 0) {
@@ -52,14 +61,14 @@ class ExpenseSources {
             }
             unspent.stream()
                     .filter(it -> project.id().equals(it.project()))
-                    .forEach(it -> sources.add(source(it, project.name())));
+                    .forEach(it -> sources.add(source(it, sheet, project.name())));
         });
         return sources;
     }
 
-    private Source source(Contribution contribution, String purpose) {
+    private Source source(Contribution contribution, Balances.Sheet sheet, String purpose) {
         String key = contribution.cash() ? "quick.expense.contribution" : "quick.expense.in-kind";
-        String balance = amounts.of(contribution.left(), contribution.currency());
+        String balance = amounts.of(sheet.of(contribution).left(), contribution.currency());
         return new Source(
                 CONTRIBUTION + contribution.id(),
                 text(key, contribution.contributor(), balance, purpose),

@@ -3,16 +3,16 @@ package org.hito.project.money;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.audit.record.SearchScope;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.FundedProjects;
-import org.hito.finance.ledger.Movement;
-import org.hito.finance.ledger.Spending;
-import org.hito.organisation.register.ActorKind;
+import org.hito.form.FieldError;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.ReadOnce;
@@ -20,8 +20,10 @@ import org.hito.platform.StateMoved;
 import org.hito.project.assessment.Assessments;
 import org.hito.project.register.Gate;
 import org.hito.project.register.Project;
+import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectRepository;
 import org.hito.project.register.Projects;
+import org.hito.workflow.task.Answers;
 import org.springframework.stereotype.Component;
 
 /** What the gates of a project say about the contributions to it: its row is locked before theirs. */
@@ -35,6 +37,8 @@ class MoneyOfContributions implements FundedProjects {
     private final ReleasedMoney money;
     private final CommunityCalendar calendar;
     private final NoMoneyToFirms noMoneyToFirms;
+    private final ExpenseRules rules;
+    private final ProjectAccess access;
 
     MoneyOfContributions(
             Projects projects,
@@ -43,7 +47,9 @@ class MoneyOfContributions implements FundedProjects {
             Assessments assessments,
             ReleasedMoney money,
             CommunityCalendar calendar,
-            NoMoneyToFirms noMoneyToFirms) {
+            NoMoneyToFirms noMoneyToFirms,
+            ExpenseRules rules,
+            ProjectAccess access) {
         this.projects = projects;
         this.repository = repository;
         this.contributions = contributions;
@@ -51,6 +57,8 @@ class MoneyOfContributions implements FundedProjects {
         this.money = money;
         this.calendar = calendar;
         this.noMoneyToFirms = noMoneyToFirms;
+        this.rules = rules;
+        this.access = access;
     }
 
     @Override
@@ -91,7 +99,9 @@ class MoneyOfContributions implements FundedProjects {
 
     @Override
     public Permission spends(Contribution of) {
-        return counts(of) ? money.permission(projects.get(Objects.requireNonNull(of.project()))) : Permission.granted();
+        return of.inProjectBudget()
+                ? money.permission(projects.get(Objects.requireNonNull(of.project())))
+                : Permission.granted();
     }
 
     @Override
@@ -109,21 +119,29 @@ class MoneyOfContributions implements FundedProjects {
 
     @Override
     public Optional<BigDecimal> limit(Contribution of) {
-        return counts(of)
+        return of.inProjectBudget()
                 ? Optional.of(money.left(projects.get(Objects.requireNonNull(of.project()))))
                 : Optional.empty();
     }
 
     @Override
-    public void spend(Contribution of, Movement expense) {
-        if (counts(of)) {
-            money.spend(locked(of), new Spending(expense.id(), Objects.requireNonNull(of.project()), expense.amount(), expense.day(), expense.concept(), expense.payee(), expense.contractNumber(), expense.invoiceNumber(), expense.budgetLine(), null, of.id(), expense.evidence(), Objects.requireNonNull(expense.recordedBy()), expense.recordedAt()));
-        }
+    public void requireReleased(UUID project, BigDecimal amount) {
+        money.require(projects.locked(project), amount);
     }
 
-    /** Budgets are in pesos; what comes in kind is used and not paid. */
-    private static boolean counts(Contribution of) {
-        return of.cash() && of.currency().equals(ProjectFunding.CURRENCY);
+    @Override
+    public BigDecimal released(UUID project) {
+        return projects.get(project).budget().released();
+    }
+
+    @Override
+    public List<FieldError> checkExpense(UUID project, Answers answers) {
+        return rules.check(projects.get(project), answers);
+    }
+
+    @Override
+    public String inGroupCondition(SearchScope scope, String column) {
+        return access.inGroupCondition(scope, "(SELECT working_group FROM project WHERE id = " + column + ")");
     }
 
     @Override
@@ -140,17 +158,13 @@ class MoneyOfContributions implements FundedProjects {
                         .last(project.id())
                         .filter(last -> last.gate() == Gate.G2 && project.gate() == Gate.G2)
                         .isPresent();
-        boolean last = ofFirm(it)
+        boolean last = it.ofFirm()
                 && contributions.ofProject(project.id()).stream()
-                        .noneMatch(other -> ofFirm(other) && !other.id().equals(it.id()));
+                        .noneMatch(other -> other.ofFirm() && !other.id().equals(it.id()));
         return Permission.granted()
                 .unless(
                         project.running() && asked && last,
                         () -> new StateMoved("problem.contribution-of-firm-needed", project.name()));
-    }
-
-    private static boolean ofFirm(Contribution it) {
-        return it.contributorKind() == ActorKind.FIRM && it.amount().signum() > 0;
     }
 
     private Project locked(Contribution it) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.hito.annulment.Annulments;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
@@ -28,6 +29,8 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.ledger.LedgerEntry;
 import org.hito.project.register.GateOutcome;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectTrail;
@@ -130,12 +133,17 @@ class ProjectRecords implements RecordDeclaration {
                         .retainedAs(DECISIONS),
                 RecordType.of("spending", "project_spending")
                         .comparedAs("spending")
-                        .liveTable(ProjectLiveTables.contributions())
-                        .liveTable(ProjectLiveTables.receipts())
-                        .liveTable(ProjectLiveTables.expenses(access))
+                        .comparedBy(() -> List.of(Annulments.comparison(
+                                rows,
+                                LedgerEntry.TYPE,
+                                "project.expense-annulled",
+                                "/projects/{id}",
+                                PROJECT,
+                                "SELECT id, project AS page FROM project_spending WHERE contribution IS NULL")))
                         .searchable(Searchable.of(
                                         "expense",
-                                        "project_spending it JOIN project p ON p.id = it.project",
+                                        "project_spending it JOIN project p ON p.id = it.project AND "
+                                                + Annulments.notAnnulled(LedgerEntry.TYPE, "it.id"),
                                         "it.concept",
                                         "/projects/{p.id}")
                                 .matching(
@@ -146,7 +154,7 @@ class ProjectRecords implements RecordDeclaration {
                                 .visibleIf(scope -> scope.worksIn("p.initiative")))
                         .parts("project_contribution")
                         .readableBy(TEAM)
-                        .events("project.money-spent", "project.spending-refused")
+                        .events("project.expense-annulled", "project.money-spent", "project.spending-refused")
                         .with(expenseEvents())
                         .retainedAs(MONEY)
                         .files(
@@ -166,7 +174,8 @@ class ProjectRecords implements RecordDeclaration {
                                         "contribution",
                                         // Avoids the index on project: the cost of scanning in its order depends on the
                                         // ids.
-                                        "contribution it JOIN organisation o ON o.id = it.organisation AND (it.project IS NULL) IS FALSE",
+                                        "contribution it JOIN organisation o ON o.id = it.organisation AND (it.project IS NULL) IS FALSE AND "
+                                                + Annulments.notAnnulled(Contribution.TYPE, "it.id"),
                                         "it.purpose",
                                         "/contributions/{it.id}")
                                 .matching("it.purpose", Searchable.ORGANISATION)
@@ -198,7 +207,8 @@ class ProjectRecords implements RecordDeclaration {
                         .listedOn("/initiatives/{id}/projects")
                         .historyPage("/projects/{id}/history")
                         .linkedBy("project", 160, access::visible)
-                        .shownOn(PageContent.list("/projects", "project", "gate", "budget", "spending"))
+                        .shownOn(PageContent.list(
+                                "/projects", "project", "gate", "budget", "spending", Annulments.COMPARISON))
                         .shownOn(PageContent.known(
                                 "/initiatives/{id}/projects",
                                 "SELECT '/projects/' || id FROM project WHERE initiative = :id",
@@ -221,6 +231,7 @@ class ProjectRecords implements RecordDeclaration {
     private static PublishedEvents expenseEvents() {
         return PublishedEvents.of("project", "/projects/{project}", "project", "expense")
                 .on("expense-recorded", "project.money-spent")
+                .on("expense-annulled", "project.expense-annulled")
                 .visibleToTeam();
     }
 

@@ -9,7 +9,7 @@ import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.SpendContribution;
-import org.hito.form.FieldError;
+import org.hito.finance.period.MoneyChanges;
 import org.hito.form.FormInvalid;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
@@ -77,18 +77,21 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
     private final FormCommands commands;
     private final CommunityCalendar calendar;
     private final MessageSource messages;
+    private final MoneyChanges changes;
 
     RecordInitiativeExpense(
             TeamAccess team,
             ExpenseSources sources,
             FormCommands commands,
             CommunityCalendar calendar,
-            MessageSource messages) {
+            MessageSource messages,
+            MoneyChanges changes) {
         this.team = team;
         this.sources = sources;
         this.commands = commands;
         this.calendar = calendar;
         this.messages = messages;
+        this.changes = changes;
     }
 
     @Override
@@ -111,7 +114,10 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
             options.add(new FormOption(source.key(), source.label()));
             currencies.put(source.key(), source.currency());
         }
-        FormSchema schema = form.schema().withChoice(SOURCE, options).withUnits("amount", SOURCE, currencies);
+        FormSchema schema = changes.adjust(form, initiative.id())
+                .schema()
+                .withChoice(SOURCE, options)
+                .withUnits("amount", SOURCE, currencies);
         return form.offering(
                 options.isEmpty()
                         ? schema.helping(
@@ -136,9 +142,7 @@ public class RecordInitiativeExpense implements FormCommand<Initiative, RecordIn
         try {
             commands.submit(RecordSpending.class, id, data);
         } catch (FormInvalid invalid) {
-            input.reject(invalid.fieldErrors().stream()
-                    .map(it -> it.field().equals("spentOn") ? new FieldError("day", it.code(), it.args()) : it)
-                    .toList());
+            throw invalid.renamed("spentOn", "day");
         }
         return RecordedExpense.of(form, ProjectFunding.CURRENCY, null, id);
     }

@@ -16,4 +16,5 @@ public record RecordInitiativeExpenseForm(
         @Nullable String invoiceNumber,
         @Nullable String budgetLine,
         RecordSpendingForm.@Nullable Destination purpose,
-        @Nullable List<String> evidence) {}
+        @Nullable List<String> evidence,
+        @Nullable String grounds) {}

@@ -1,30 +1,28 @@
 package org.hito.project.money;
 
 import java.time.Clock;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.audit.Trail;
 import org.hito.command.CommandRoute;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.finance.contribution.MoneyRefusals;
+import org.hito.finance.ledger.ProjectExpenses;
 import org.hito.finance.ledger.Spending;
-import org.hito.form.FieldError;
+import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectTrail;
 import org.hito.project.register.Projects;
-import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.http.HttpStatus;
 
 /** The team records what a project has spent, up to the amount that its gates have released. The project is locked first, so that two requests cannot both spend the last of it. */
@@ -43,10 +41,10 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
     private final TeamAccess team;
     private final Projects projects;
     private final ReleasedMoney money;
-    private final NoMoneyToFirms noMoneyToFirms;
-    private final CommunityCalendar calendar;
+    private final ExpenseRules rules;
+    private final MoneyChanges changes;
     private final MoneyRefusals refusals;
-    private final Trail trail;
+    private final ProjectExpenses expenses;
     private final CurrentActor currentActor;
     private final Clock clock;
 
@@ -55,20 +53,20 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
             TeamAccess team,
             Projects projects,
             ReleasedMoney money,
-            NoMoneyToFirms noMoneyToFirms,
-            CommunityCalendar calendar,
+            ExpenseRules rules,
+            MoneyChanges changes,
             MoneyRefusals refusals,
-            Trail trail,
+            ProjectExpenses expenses,
             CurrentActor currentActor,
             Clock clock) {
         this.access = access;
         this.team = team;
         this.projects = projects;
         this.money = money;
-        this.noMoneyToFirms = noMoneyToFirms;
-        this.calendar = calendar;
+        this.rules = rules;
+        this.changes = changes;
         this.refusals = refusals;
-        this.trail = trail;
+        this.expenses = expenses;
         this.currentActor = currentActor;
         this.clock = clock;
     }
@@ -107,6 +105,11 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
     }
 
     @Override
+    public TaskForms.Handed adjust(TaskForms.Handed form, Project project) {
+        return changes.adjust(form, project.initiative());
+    }
+
+    @Override
     public Spending execute(Project project, FormInput input) {
         return refusals.telling(
                 () -> spend(project.id(), input),
@@ -121,7 +124,7 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
 
     private Spending spend(UUID id, FormInput input) {
         Project project = projects.locked(id);
-        RecordSpendingForm form = input.validate(RecordSpendingForm.class, answers -> wrong(project, answers));
+        RecordSpendingForm form = input.validate(RecordSpendingForm.class, answers -> rules.check(project, answers));
         Spending spending = new Spending(
                 UUID.randomUUID(),
                 id,
@@ -137,28 +140,11 @@ public class RecordSpending implements FormCommand<Project, Spending>, SubjectLo
                 Objects.requireNonNullElse(form.evidence(), List.of()),
                 currentActor.person(),
                 clock.instant());
-        money.spend(project, spending);
-        trail.record(ProjectTrail.of(project, "project.money-spent")
-                .with("expense", spending.id().toString())
-                .with("amount", spending.amount())
-                .with("payee", spending.payee())
-                .with("contractNumber", spending.contractNumber())
-                .with("invoiceNumber", spending.invoiceNumber())
-                .with("budgetLine", spending.budgetLine())
-                .with("concept", spending.concept())
-                .with("spentOn", spending.spentOn().toString())
-                .with("documents", spending.evidence())
-                .with("spentFor", spending.purpose())
-                .with("recordedAt", spending.recordedAt().toString())
-                .reference(input.form().reference()));
+        money.require(project, spending.amount());
+        changes.announce(project.initiative(), form.grounds(), spending.spentOn());
+        expenses.check(project.initiative(), spending);
+        expenses.add(
+                project.initiative(), project.name(), spending, input.form().reference());
         return spending;
-    }
-
-    private List<FieldError> wrong(Project project, Answers answers) {
-        List<FieldError> errors = new ArrayList<>(noMoneyToFirms.check(project, answers));
-        errors.addAll(answers.notAhead("spentOn", calendar));
-        errors.addAll(answers.notBefore(
-                "spentOn", calendar.dayOf(project.budget().since().orElse(project.proposedAt()))));
-        return errors;
     }
 }

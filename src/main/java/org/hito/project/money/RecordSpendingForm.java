@@ -15,7 +15,8 @@ public record RecordSpendingForm(
         @Nullable String invoiceNumber,
         @Nullable String budgetLine,
         Destination purpose,
-        @Nullable List<String> evidence) {
+        @Nullable List<String> evidence,
+        @Nullable String grounds) {
 
     /** What money of a project is spent for; support to a firm is asked so that it can be refused with its reason. */
     public enum Destination {

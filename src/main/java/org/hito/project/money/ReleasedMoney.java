@@ -1,7 +1,6 @@
 package org.hito.project.money;
 
 import java.math.BigDecimal;
-import org.hito.finance.ledger.Spending;
 import org.hito.finance.ledger.Spendings;
 import org.hito.platform.Permission;
 import org.hito.project.register.Project;
@@ -30,14 +29,14 @@ class ReleasedMoney {
         return Permission.granted().unless(left.signum() <= 0, () -> new BeyondReleased(left));
     }
 
-    void spend(Project project, Spending spending) {
+    /** Refuses an expense above what is left. */
+    void require(Project project, BigDecimal amount) {
         if (project.frozen()) {
             throw FundsFrozen.of(project);
         }
         BigDecimal left = left(project);
-        if (left.signum() <= 0 || spending.amount().compareTo(left) > 0) {
+        if (left.signum() <= 0 || amount.compareTo(left) > 0) {
             throw new BeyondReleased(left);
         }
-        spendings.add(spending);
     }
 }

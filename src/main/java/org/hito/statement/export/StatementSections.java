@@ -95,7 +95,9 @@ final class StatementSections {
                 .column("signed", it -> text.get(it.signed() ? "export.yes" : "export.no"))
                 .column("evidence", it -> evidence(it.evidence()))
                 .column("currency", Account::currency)
-                .column("pledged", Account::pledged);
+                .column("pledged", Account::pledged)
+                .column("written-off", Account::writtenOff)
+                .column("lapsed", Account::lapsed);
     }
 
     private TableBuilder<?> balances() {

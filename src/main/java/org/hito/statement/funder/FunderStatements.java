@@ -50,7 +50,8 @@ public class FunderStatements {
             InitiativeOutcomes outcomes,
             InitiativeAccess access,
             Projects projects,
-            Moments moments, StatementSources sources) {
+            Moments moments,
+            StatementSources sources) {
         this.funders = funders;
         this.queries = queries;
         this.outcomes = outcomes;

@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.hito.annulment.Annulments;
 import org.hito.audit.HeldValue;
 import org.hito.audit.HistoryEntry;
 import org.hito.finance.statement.Account;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Disclosure {
 
-    static final Set<String> COMPARISONS = Set.of("contribution", "receipt", "expense", "spending");
+    static final Set<String> COMPARISONS =
+            Set.of("contribution", "receipt", "expense", "spending", Annulments.COMPARISON);
 
     /** Identifies a project expense in entries of earlier releases, which did not log its id. */
     private record ExpenseKey(String project, String day, String concept, double amount) {}
@@ -56,7 +58,13 @@ final class Disclosure {
             return false;
         }
         return switch (entry.event()) {
-            case "actor.contribution-recorded", "actor.contribution-changed" -> isOwn(data);
+            case "actor.contribution-recorded",
+                    "actor.contribution-changed",
+                    "actor.contribution-corrected",
+                    "actor.contribution-rescheduled",
+                    "actor.contribution-written-off",
+                    "actor.contribution-write-off-annulled",
+                    "actor.contribution-movement-annulled" -> isOwn(data);
             case "actor.contribution-received", "actor.contribution-spent" ->
                 isOwn(data) && (lastDay == null || text(data, "day").compareTo(lastDay.toString()) <= 0);
             case "project.money-spent" -> hasShare(data);

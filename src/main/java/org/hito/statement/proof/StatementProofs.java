@@ -42,9 +42,7 @@ public class StatementProofs {
                         json.writeValueAsBytes(statement),
                         "statement.pdf",
                         files.pdf(statement, scope))),
-                statement.contributions().stream()
-                        .map(Account::initiative)
-                        .toList(),
+                statement.contributions().stream().map(Account::initiative).toList(),
                 disclosure::includes,
                 Disclosure.COMPARISONS,
                 disclosure::dependsOn,

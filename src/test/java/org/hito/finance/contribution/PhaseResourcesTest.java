@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
@@ -14,10 +15,13 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.Commitment;
 import org.hito.organisation.register.CommitmentKind;
+import org.hito.testing.Api;
+import org.hito.testing.As;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
 
 /** Forms of phases tell contributions again and again in rework; nothing counts twice and nothing recorded by people is lost. */
 @HitoTest
@@ -42,6 +46,15 @@ class PhaseResourcesTest {
 
     @Autowired
     ActorRegister register;
+
+    @Autowired
+    MoveContribution movements;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
 
     private Stage stage;
 
@@ -86,27 +99,82 @@ class PhaseResourcesTest {
     }
 
     @Test
+    void moneyOfThePastKeepsItsDate() {
+        LocalDate from = LocalDate.of(2021, 3, 1);
+        secured(new PhaseResources.Told(
+                "Alcaldía",
+                ContributionSource.LOCAL,
+                null,
+                BigDecimal.TEN,
+                "COP",
+                ContributionStatus.RECEIVED,
+                from,
+                from.plusYears(1),
+                "Convenio"));
+
+        Contribution pledge = contributions.of(stage.initiative()).get(0);
+
+        assertThat(pledge.day()).isEqualTo(from);
+        assertThat(contributions.movements(pledge.id()))
+                .extracting(Movement::day)
+                .containsExactly(from);
+    }
+
+    @Test
+    void submittingTheFormAgainKeepsCorrectionsAndAnnulments() {
+        PhaseResources.Told[] rows = {
+            told("Alcaldía", 100, ContributionStatus.RECEIVED),
+            told("Cámara", 50, ContributionStatus.PROMISED),
+            told("Sena", 70, ContributionStatus.PROMISED)
+        };
+        secured(rows);
+        List<Contribution> before = contributions.of(stage.initiative());
+        Map<String, Object> grounds = Map.of("grounds", "Error de digitación");
+        Api api = new Api(mvc, as);
+        UUID receipt = contributions.movements(before.get(0).id()).get(0).id();
+        api.call(200, stage.director(), "POST /api/records/movement/" + receipt + "/annul", grounds);
+        api.call(
+                200,
+                stage.director(),
+                "POST /api/records/contribution/" + before.get(1).id() + "/correct",
+                Map.of("data", Map.of("amount", 5), "grounds", "Sobra un cero"));
+        api.call(
+                200,
+                stage.director(),
+                "POST /api/records/contribution/" + before.get(2).id() + "/annul",
+                grounds);
+        List<Contribution> corrected = contributions.of(stage.initiative());
+
+        secured(rows);
+
+        assertThat(contributions.of(stage.initiative())).hasSize(2).isEqualTo(corrected);
+    }
+
+    @Test
     void what_people_have_recorded_outlives_rework() {
         secured(told("Alcaldía", 100, ContributionStatus.PROMISED));
         Contribution promised = contributions.of(stage.initiative()).get(0);
-        in(() -> contributions.move(
-                promised,
-                new Movement(
-                        UUID.randomUUID(),
-                        promised.id(),
-                        Movement.Kind.RECEIVED,
-                        LocalDate.of(2024, 1, 1),
-                        new BigDecimal(30),
-                        "Anticipo",
-                        null,
-                        null,
-                        null,
-                        null,
-                        List.of(),
-                        "record-receipt",
-                        stage.director(),
-                        promised.promisedAt()),
-                java.util.Map.of()));
+        in(() -> {
+            movements.add(
+                    promised,
+                    new Movement(
+                            UUID.randomUUID(),
+                            promised.id(),
+                            Movement.Kind.RECEIVED,
+                            LocalDate.of(2024, 1, 1),
+                            new BigDecimal(30),
+                            "Anticipo",
+                            null,
+                            null,
+                            null,
+                            null,
+                            List.of(),
+                            "record-receipt",
+                            stage.director(),
+                            promised.promisedAt()),
+                    Map.of());
+            return promised;
+        });
 
         secured();
 

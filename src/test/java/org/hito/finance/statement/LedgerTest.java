@@ -3,19 +3,18 @@ package org.hito.finance.statement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.hito.finance.ledger.LedgerEntry;
+import org.hito.finance.ledger.Movement;
 import org.hito.finance.statement.Ledger.Pledge;
-import org.hito.finance.statement.Ledger.Posting;
 import org.junit.jupiter.api.Test;
-import org.springframework.util.LinkedMultiValueMap;
-import org.springframework.util.MultiValueMap;
 
 /** Generated histories in which three funders each contribute to two projects. */
 class LedgerTest {
@@ -76,7 +75,7 @@ class LedgerTest {
 
     @Test
     void aPledgeCountsFromItsDayUntilItIsWithdrawn() {
-        Ledger ledger = new Ledger(List.of(), Map.of());
+        Ledger ledger = new Ledger(List.of());
         List<Pledge> withdrawn = List.of(pledge(0, START.plusDays(1)));
 
         assertThat(ledger.accounts(withdrawn, period(null, START.minusDays(1)))).isEmpty();
@@ -97,7 +96,9 @@ class LedgerTest {
                 null,
                 List.of(),
                 "COP",
-                BigDecimal.TEN.pow(12));
+                BigDecimal.TEN.pow(12),
+                List.of(),
+                null);
     }
 
     private static StatementScope period(LocalDate from, LocalDate to) {
@@ -115,8 +116,7 @@ class LedgerTest {
         History(int seed, int days) {
             Random random = new Random(seed);
             scale = seed % 2 * 2;
-            List<Posting> postings = new ArrayList<>();
-            MultiValueMap<UUID, Entry> expenses = new LinkedMultiValueMap<>();
+            List<LedgerEntry> entries = new ArrayList<>();
             for (int step = 0; step < days * 3; step++) {
                 int i = random.nextInt(PLEDGES.size());
                 Pledge pledge = PLEDGES.get(i);
@@ -124,31 +124,46 @@ class LedgerTest {
                 int kind = random.nextInt(4);
                 if (kind == 0) {
                     shared[i % 2] += amount;
-                    expenses.add(pledge.project(), entry(step, amount));
+                    entries.add(entry(step, pledge.project(), null, -amount));
                 } else {
                     long change = kind == 1 && cash[i] > 0 ? -Math.min(amount, cash[i]) : amount / 2 + 1;
                     cash[i] += change;
-                    postings.add(new Posting(pledge.id(), pledge.project(), change > 0, entry(step, Math.abs(change))));
+                    entries.add(entry(step, pledge.project(), pledge.id(), change));
                 }
             }
-            ledger = new Ledger(postings, expenses);
+            ledger = new Ledger(entries);
         }
 
         long units(BigDecimal amount) {
             return amount.movePointRight(scale).longValueExact();
         }
 
-        private Entry entry(int step, long amount) {
-            return new Entry(
+        private LedgerEntry entry(int step, UUID project, UUID contribution, long change) {
+            return new LedgerEntry(
                     new UUID(3, step),
+                    new UUID(2, 0),
+                    "Iniciativa",
+                    project,
+                    "Proyecto",
+                    contribution,
+                    null,
+                    null,
+                    null,
+                    change > 0 ? Movement.Kind.RECEIVED : Movement.Kind.SPENT,
                     START.plusDays(step / 3),
-                    BigDecimal.valueOf(amount, scale),
+                    BigDecimal.valueOf(Math.abs(change), scale),
+                    "COP",
+                    true,
                     "Concepto",
                     null,
                     null,
                     null,
                     null,
-                    List.of());
+                    null,
+                    List.of(),
+                    null,
+                    Instant.EPOCH,
+                    false);
         }
     }
 }

@@ -6,7 +6,6 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionSource;
@@ -28,7 +27,6 @@ class CoverageTest {
                         given("COP", null, "60.10", "20", ContributionSource.LOCAL),
                         given("USD", null, "1000", "0", ContributionSource.PRIVATE),
                         given("COP", UUID.randomUUID(), "500", "500", ContributionSource.LOCAL)),
-                Set.of(),
                 TODAY);
 
         Coverage coverage = funding.coverage();
@@ -61,15 +59,15 @@ class CoverageTest {
         assertThat(due.late(LocalDate.of(2026, 5, 21))).isTrue();
         assertThat(given("COP", null, "10", "10", ContributionSource.LOCAL).late(TODAY))
                 .isFalse();
-        assertThat(Funding.of(null, List.of(due), Set.of(), TODAY).late()).containsExactly(due);
-        assertThat(Funding.of(null, List.of(due), Set.of(), TODAY).coverage()).isNull();
+        assertThat(Funding.of(null, List.of(due), TODAY).late()).containsExactly(due);
+        assertThat(Funding.of(null, List.of(due), TODAY).coverage()).isNull();
     }
 
     @Test
     void what_a_project_that_ended_did_not_get_is_promised_no_more_and_not_late() {
-        Contribution gone = given("COP", UUID.randomUUID(), "500", "120", ContributionSource.LOCAL);
+        Contribution gone = given("COP", UUID.randomUUID(), "500", "120", ContributionSource.LOCAL, true);
 
-        Funding funding = Funding.of(null, List.of(gone), Set.of(gone.id()), TODAY);
+        Funding funding = Funding.of(null, List.of(gone), TODAY);
 
         assertThat(funding.late()).isEmpty();
         assertThat(funding.sources())
@@ -87,6 +85,11 @@ class CoverageTest {
 
     private static Contribution given(
             String currency, UUID project, String amount, String received, ContributionSource source) {
+        return given(currency, project, amount, received, source, false);
+    }
+
+    private static Contribution given(
+            String currency, UUID project, String amount, String received, ContributionSource source, boolean ended) {
         BigDecimal promised = new BigDecimal(amount);
         BigDecimal here = new BigDecimal(received);
         return new Contribution(
@@ -105,11 +108,18 @@ class CoverageTest {
                 LocalDate.of(2026, 5, 20),
                 null,
                 null,
+                null,
+                null,
+                TODAY,
                 "Salarios",
                 List.of(),
                 here,
                 BigDecimal.ZERO,
+                BigDecimal.ZERO,
                 here.compareTo(promised) >= 0 ? ContributionStatus.RECEIVED : ContributionStatus.PROMISED,
+                false,
+                false,
+                ended,
                 "record-contribution",
                 Instant.EPOCH);
     }

@@ -85,9 +85,9 @@ class MoneyActsTest {
 
     @Test
     void in_each_state_of_a_contribution() {
-        assertThat(offered(promised("INITIATIVE"))).containsExactly("receive", "withdraw");
-        assertThat(offered(received("INITIATIVE"))).containsExactly("receive", "spend");
-        assertThat(offered(spent("INITIATIVE"))).containsExactly("receive");
+        assertThat(offered(promised("INITIATIVE"))).containsExactly("receive", "withdraw", "reschedule", "write-off");
+        assertThat(offered(received("INITIATIVE"))).containsExactly("receive", "spend", "reschedule", "write-off");
+        assertThat(offered(spent("INITIATIVE"))).containsExactly("receive", "reschedule", "write-off");
         assertThat(offered(inKindReceived())).containsExactly("spend");
         assertThat(offered(withdrawn())).isEmpty();
     }
@@ -96,16 +96,19 @@ class MoneyActsTest {
     void in_each_state_of_a_project() {
         String given = received(project.toString());
         String expected = promised(project.toString());
-        assertThat(offered(received(project.toString()))).containsExactly("receive", "spend");
+        assertThat(offered(received(project.toString())))
+                .containsExactly("receive", "spend", "reschedule", "write-off");
         assertThat(spendsOfProject(stage.director())).isTrue();
 
         change(it -> it.decide(GateOutcome.HOLD, LocalDate.of(2199, 1, 1), true, NOW));
-        assertThat(offered(given)).isEmpty();
+        assertThat(offered(given)).containsExactly("reschedule", "write-off");
         assertThat(spendsOfProject(stage.director())).isFalse();
 
         change(Project::resume);
         send(201, "/api/projects/" + project + "/spendings", spending("8"));
-        assertThat(offered(given)).as("all that was released is spent").containsExactly("receive");
+        assertThat(offered(given))
+                .as("all that was released is spent")
+                .containsExactly("receive", "reschedule", "write-off");
         assertThat(spendsOfProject(stage.director())).isFalse();
 
         change(it -> it.decide(GateOutcome.KILL, null, true, NOW));

@@ -67,6 +67,8 @@ class DisclosureTest {
                 "COP",
                 ONE,
                 ZERO,
+                ZERO,
+                ZERO,
                 ONE,
                 ZERO,
                 ZERO,

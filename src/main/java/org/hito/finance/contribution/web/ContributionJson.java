@@ -4,10 +4,12 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import org.hito.finance.contribution.Balances;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.ContributionStatus;
 import org.hito.finance.contribution.InKind;
+import org.hito.finance.contribution.PledgeChange;
 import org.hito.finance.contribution.Valuation;
 import org.hito.finance.ledger.Movement;
 import org.hito.initiative.Settled;
@@ -21,10 +23,17 @@ import org.jspecify.annotations.Nullable;
  * @param amount in the currency; the worth of what is given in kind
  * @param ended its project is closed or killed: what is not here will not come
  * @param late expected by a day that is over, and not here
+ * @param spent its direct expenses
+ * @param spentByProjects its share of its project's other expenses
+ * @param balance received - spent - spentByProjects
+ * @param outstanding what is still expected
+ * @param firstDue the due date before it was first rescheduled, or null
+ * @param annulled entered by mistake. Its status is WITHDRAWN, as is that of a pledge that was written off entirely
+ * @param changes its corrections, reschedulings and write-offs, newest first; not in lists
  * @param settled what became of what was still to come when the initiative ended, or null
  * @param leftOver where the money went that was not spent by then, or null
  * @param movements what came in and what was spent; told of one contribution only, not in lists
- * @param may what the reader may do about it now: receive, spend, withdraw; told of one contribution only, not in lists
+ * @param may what the reader may do about it now: receive, spend, withdraw, reschedule, write-off; told of one contribution only, not in lists
  */
 public record ContributionJson(
         UUID id,
@@ -50,10 +59,18 @@ public record ContributionJson(
         String purpose,
         BigDecimal received,
         BigDecimal spent,
+        BigDecimal spentByProjects,
+        BigDecimal balance,
+        BigDecimal writtenOff,
+        BigDecimal outstanding,
+        LocalDate pledgedOn,
+        @Nullable LocalDate firstDue,
+        boolean annulled,
         List<String> evidence,
         @Nullable Settled settled,
         @Nullable Settled leftOver,
         @Nullable List<MovementJson> movements,
+        @Nullable List<PledgeChangeJson> changes,
         @Nullable List<String> may) {
 
     public record Giver(UUID id, String name) {}
@@ -75,15 +92,40 @@ public record ContributionJson(
             List<String> evidence,
             @Nullable String recordedBy) {}
 
+    /** @param annulled only a write-off can be annulled */
+    public record PledgeChangeJson(
+            UUID id,
+            PledgeChange.Kind kind,
+            LocalDate day,
+            BigDecimal writtenOff,
+            BigDecimal amountBefore,
+            @Nullable LocalDate dueBefore,
+            String grounds,
+            boolean annulled) {
+
+        static PledgeChangeJson of(PledgeChange it) {
+            return new PledgeChangeJson(
+                    it.id(),
+                    it.kind(),
+                    it.day(),
+                    it.writtenOff(),
+                    it.amountBefore(),
+                    it.dueBefore(),
+                    it.grounds(),
+                    it.annulled());
+        }
+    }
+
     static ContributionJson of(
             Contribution it,
             String initiativeName,
             @Nullable String projectName,
-            boolean ended,
+            Balances.Balance balance,
             LocalDate today,
             @Nullable Settled settled,
             @Nullable Settled leftOver,
             @Nullable List<MovementJson> movements,
+            @Nullable List<PledgeChangeJson> changes,
             @Nullable List<String> may) {
         return new ContributionJson(
                 it.id(),
@@ -101,24 +143,27 @@ public record ContributionJson(
                 it.currency(),
                 it.status(),
                 it.signed(),
-                ended,
-                !ended && it.late(today),
+                it.ended(),
+                it.late(today),
                 it.due(),
                 it.from(),
                 it.until(),
                 it.purpose(),
                 it.received(),
                 it.spent(),
+                balance.shared(),
+                balance.left(),
+                it.writtenOff(),
+                it.outstanding(),
+                it.day(),
+                it.firstDue(),
+                it.annulled(),
                 it.evidence(),
                 settled,
                 leftOver,
                 movements,
+                changes,
                 may);
-    }
-
-    /** Money that came and was not spent. */
-    public BigDecimal left() {
-        return inKind == null ? received.subtract(spent) : BigDecimal.ZERO;
     }
 
     /** Not all of it came before its project or its initiative ended. */

@@ -5,11 +5,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.annulment.Annulments;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ProjectsFunded;
 import org.hito.finance.ledger.Movement;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.web.ListExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -25,11 +27,20 @@ class ContributionPages {
     private final ContributionViews views;
     private final ProjectsFunded projects;
     private final Documents documents;
+    private final Annulments annulments;
+    private final TeamAccess team;
 
-    ContributionPages(ContributionViews views, ProjectsFunded projects, Documents documents) {
+    ContributionPages(
+            ContributionViews views,
+            ProjectsFunded projects,
+            Documents documents,
+            Annulments annulments,
+            TeamAccess team) {
         this.views = views;
         this.projects = projects;
         this.documents = documents;
+        this.annulments = annulments;
+        this.team = team;
     }
 
     @GetMapping
@@ -42,6 +53,13 @@ class ContributionPages {
                 .collect(Collectors.toMap(it -> it.id().toString(), DocumentView::name));
         model.addAttribute("told", told);
         model.addAttribute("files", names);
+        model.addAttribute(
+                "annulment",
+                told.annulled() ? annulments.find(Contribution.TYPE, told.id()).orElse(null) : null);
+        model.addAttribute("withdrawn", contribution.withdrawn() || contribution.annulled());
+        model.addAttribute(
+                "mayCorrect",
+                !told.annulled() && team.permission(contribution.initiative()).isGranted());
         model.addAttribute("stopped", projects.frozen(contribution).orElse(null));
         ListExport.offer(
                         model,

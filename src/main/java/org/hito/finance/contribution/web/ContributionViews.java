@@ -5,16 +5,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
+import org.hito.finance.contribution.Balances;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ContributionList;
 import org.hito.finance.contribution.Contributions;
+import org.hito.finance.contribution.PledgeChanges;
 import org.hito.finance.contribution.ProjectsFunded;
 import org.hito.finance.contribution.web.ContributionJson.MovementJson;
+import org.hito.finance.contribution.web.ContributionJson.PledgeChangeJson;
 import org.hito.finance.ledger.Movement;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -40,6 +42,8 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
     private final People people;
     private final CommunityCalendar calendar;
     private final Commands commands;
+    private final Balances balances;
+    private final PledgeChanges changes;
 
     ContributionViews(
             ContributionList list,
@@ -49,7 +53,9 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
             SettledThings settled,
             People people,
             CommunityCalendar calendar,
-            Commands commands) {
+            Commands commands,
+            Balances balances,
+            PledgeChanges changes) {
         this.list = list;
         this.contributions = contributions;
         this.initiatives = initiatives;
@@ -58,6 +64,8 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
         this.people = people;
         this.calendar = calendar;
         this.commands = commands;
+        this.balances = balances;
+        this.changes = changes;
     }
 
     static UUID id(String id) {
@@ -80,11 +88,12 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
                 it,
                 initiatives.get(it.initiative()).name(),
                 it.project() == null ? null : projectNames(List.of(it)).get(it.project()),
-                projects.ended(List.of(it)).contains(it.id()),
+                balances.of(it),
                 calendar.today(),
                 settled(it),
                 leftOver(it),
                 movements.stream().map(moved -> json(moved, recorders)).toList(),
+                changes.of(it.id()).stream().map(PledgeChangeJson::of).toList(),
                 commands.may(it));
     }
 
@@ -92,16 +101,17 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
         Map<UUID, String> names =
                 initiatives.names(all.stream().map(Contribution::initiative).collect(Collectors.toSet()));
         Map<UUID, String> projectNames = projectNames(all);
-        Set<UUID> ended = projects.ended(all);
+        Balances.Sheet sheet = balances.of(all);
         return all.stream()
                 .map(it -> ContributionJson.of(
                         it,
                         names.getOrDefault(it.initiative(), ""),
                         it.project() == null ? null : projectNames.get(it.project()),
-                        ended.contains(it.id()),
+                        sheet.of(it),
                         calendar.today(),
                         settled(it),
                         leftOver(it),
+                        null,
                         null,
                         null))
                 .toList();

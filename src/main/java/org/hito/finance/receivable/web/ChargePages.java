@@ -15,6 +15,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.SettledThings;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.Constants;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
@@ -39,6 +40,7 @@ class ChargePages {
     private final Documents documents;
     private final SettledThings settled;
     private final InitiativeFrames frames;
+    private final TeamAccess team;
 
     ChargePages(
             ChargeList charges,
@@ -46,13 +48,15 @@ class ChargePages {
             InitiativeAccess access,
             Documents documents,
             SettledThings settled,
-            InitiativeFrames frames) {
+            InitiativeFrames frames,
+            TeamAccess team) {
         this.charges = charges;
         this.views = views;
         this.access = access;
         this.documents = documents;
         this.settled = settled;
         this.frames = frames;
+        this.team = team;
     }
 
     /** @param status empty for all; whoever asks for none gets what is overdue */
@@ -74,7 +78,7 @@ class ChargePages {
         PageOf<Charge> page = charges.page(filter, after, PageLimit.DEFAULT);
         settled.readAhead(page.items().stream().map(Charge::initiative).toList());
         model.addAttribute("page", page);
-        model.addAttribute("sums", charges.sums(filter));
+        model.addAttribute("sums", charges.sums(new ChargeList.Filter(of, null, Set.of())));
         model.addAttribute("status", now);
         model.addAttribute("statuses", ChargeStatus.values());
         ListExport.offer(model, "charges", next -> charges.page(filter, next, PageLimit.MAX))
@@ -101,6 +105,9 @@ class ChargePages {
                 .collect(Collectors.toMap(it -> it.id().toString(), DocumentView::name));
         model.addAttribute("told", told);
         model.addAttribute("files", names);
+        model.addAttribute("annulled", charges.annulledPayments(charge));
+        model.addAttribute(
+                "mayCorrect", team.memberPermission(charge.initiative()).isGranted());
         return "actor/charge";
     }
 }

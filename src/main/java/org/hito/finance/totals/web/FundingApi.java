@@ -10,15 +10,18 @@ import org.hito.finance.contribution.ResourcePlan;
 import org.hito.finance.contribution.web.ContributionJson;
 import org.hito.finance.contribution.web.ContributionViews;
 import org.hito.finance.receivable.ServiceIncome;
+import org.hito.finance.totals.BudgetLineTotal;
 import org.hito.finance.totals.Coverage;
 import org.hito.finance.totals.CurrencyTotals;
 import org.hito.finance.totals.Funding;
 import org.hito.finance.totals.FundingOfInitiative;
+import org.hito.finance.totals.FundingPeriods;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** What an initiative has to run and last, by API. */
@@ -29,12 +32,19 @@ class FundingApi {
     private final InitiativeAccess access;
     private final ContributionViews views;
     private final ServiceIncome services;
+    private final FundingPeriods periods;
 
-    FundingApi(FundingOfInitiative funding, InitiativeAccess access, ContributionViews views, ServiceIncome services) {
+    FundingApi(
+            FundingOfInitiative funding,
+            InitiativeAccess access,
+            ContributionViews views,
+            ServiceIncome services,
+            FundingPeriods periods) {
         this.funding = funding;
         this.access = access;
         this.views = views;
         this.services = services;
+        this.periods = periods;
     }
 
     /**
@@ -68,5 +78,14 @@ class FundingApi {
                 views.all(it.late()),
                 services.of(initiative),
                 it.totals().stream().collect(Collectors.toMap(CurrencyTotals::currency, CurrencyTotals::overdue)));
+    }
+
+    record BudgetLines(List<BudgetLineTotal> items) {}
+
+    @GetMapping("/api/initiatives/{id}/funding/budget-lines")
+    @Operation(summary = "Sum the expenses of an initiative by budget line, in one year or in all")
+    BudgetLines budgetLines(@PathVariable String id, @RequestParam(required = false) @Nullable Integer year) {
+        return new BudgetLines(
+                periods.of(access.visible(Ids.ofInitiative(id)).id(), year).budgetLines());
     }
 }

@@ -4,21 +4,33 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import org.hito.command.Commands;
 import org.hito.finance.contribution.web.ContributionJson;
 import org.hito.finance.contribution.web.ContributionViews;
+import org.hito.finance.period.CloseYear;
+import org.hito.finance.period.ClosedYear;
+import org.hito.finance.period.ClosedYears;
 import org.hito.finance.receivable.ServiceIncome;
 import org.hito.finance.totals.Coverage;
 import org.hito.finance.totals.Funding;
 import org.hito.finance.totals.FundingOfInitiative;
+import org.hito.finance.totals.FundingPeriod;
+import org.hito.finance.totals.FundingPeriods;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.TeamAccess;
+import org.hito.platform.BadInput;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.ListExport;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Controller;
@@ -26,6 +38,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 
 /** What an initiative has to run and last: who gives it, how far it goes, what is late. */
 @Controller
@@ -35,6 +48,8 @@ class FundingPages {
     /** A bar of a picture. */
     record Point(String label, BigDecimal value, String text) {}
 
+    private static final String ALL_YEARS = "all";
+
     private final FundingOfInitiative funding;
     private final ServiceIncome services;
     private final ContributionViews views;
@@ -43,6 +58,10 @@ class FundingPages {
     private final InitiativeFrames frames;
     private final Amounts amounts;
     private final MessageSource texts;
+    private final FundingPeriods periods;
+    private final ClosedYears closedYears;
+    private final CommunityCalendar calendar;
+    private final Commands commands;
 
     FundingPages(
             FundingOfInitiative funding,
@@ -52,7 +71,11 @@ class FundingPages {
             TeamAccess team,
             InitiativeFrames frames,
             Amounts amounts,
-            MessageSource texts) {
+            MessageSource texts,
+            FundingPeriods periods,
+            ClosedYears closedYears,
+            CommunityCalendar calendar,
+            Commands commands) {
         this.funding = funding;
         this.services = services;
         this.views = views;
@@ -61,15 +84,20 @@ class FundingPages {
         this.frames = frames;
         this.amounts = amounts;
         this.texts = texts;
+        this.periods = periods;
+        this.closedYears = closedYears;
+        this.calendar = calendar;
+        this.commands = commands;
     }
 
     @GetMapping
-    String funding(@PathVariable String id, Model model) {
+    String funding(@PathVariable String id, @RequestParam(required = false) @Nullable String year, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         Funding found = funding.of(initiative.id());
         List<ContributionJson> all = views.all(found.contributions());
         model.addAttribute("shown", frames.of(initiative));
         model.addAttribute("funding", found);
+        addPeriod(initiative, year, model);
         model.addAttribute("late", views.all(found.late()));
         model.addAttribute(
                 "own", all.stream().filter(it -> it.project() == null).toList());
@@ -78,7 +106,10 @@ class FundingPages {
         model.addAttribute(
                 "left",
                 initiative.status() == InitiativeStatus.CLOSED
-                        ? all.stream().filter(it -> it.left().signum() > 0).toList()
+                        ? all.stream()
+                                .filter(it ->
+                                        it.inKind() == null && it.balance().signum() > 0)
+                                .toList()
                         : List.of());
         model.addAttribute("coverage", coverage(found));
         model.addAttribute("sources", sources(found));
@@ -96,8 +127,43 @@ class FundingPages {
                 .column("currency", it -> it.currency())
                 .column("due", it -> it.due())
                 .column("status", it -> it.status())
-                .column("overdue", it -> it.late());
+                .column("overdue", it -> it.late())
+                .column("pledged-on", it -> it.pledgedOn())
+                .column("written-off", it -> it.writtenOff())
+                .column("outstanding", it -> it.outstanding())
+                .column("shared-expenses", it -> it.spentByProjects())
+                .column("balance", it -> it.balance());
         return "actor/funding";
+    }
+
+    /** The page leads with the current year, and with all years once the initiative has ended. */
+    private void addPeriod(Initiative initiative, @Nullable String asked, Model model) {
+        int current = calendar.today().getYear();
+        Integer year = null;
+        if (asked == null ? initiative.status().open() : !asked.equals(ALL_YEARS)) {
+            year = asked == null ? current : parseYear(asked);
+        }
+        FundingPeriod period = periods.of(initiative.id(), year);
+        SortedSet<Integer> years = new TreeSet<>(period.years());
+        years.add(current);
+        years.add(Objects.requireNonNullElse(year, current));
+        ClosedYear closed = year == null || year >= current || !team.readsConfidential(initiative)
+                ? null
+                : closedYears.of(initiative.id()).stream()
+                        .filter(it -> Objects.equals(it.year(), period.year()))
+                        .findFirst()
+                        .orElse(null);
+        model.addAttribute("period", period);
+        model.addAttribute("years", years);
+        model.addAttribute("closedYear", closed);
+        model.addAttribute("mayClose", year != null && year < current && commands.permits(CloseYear.class, initiative));
+    }
+
+    private static int parseYear(String text) {
+        if (!text.matches("[0-9]{4}")) {
+            throw new BadInput("problem.funding-year");
+        }
+        return Integer.parseInt(text);
     }
 
     private List<Point> coverage(Funding found) {

@@ -64,11 +64,7 @@ class GivenAndReceived {
     List<Section> sections(PageOf<Line> gave, PageOf<Line> got) {
         return Stream.of(
                         section(Topic.GOT, "delivery.received", counted("delivery.got.number", got), got.items()),
-                        section(
-                                Topic.GAVE,
-                                "delivery.given",
-                                counted("delivery.gave.number", gave),
-                                gave.items()))
+                        section(Topic.GAVE, "delivery.given", counted("delivery.gave.number", gave), gave.items()))
                 .flatMap(Optional::stream)
                 .toList();
     }

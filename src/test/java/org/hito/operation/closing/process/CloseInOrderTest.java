@@ -148,7 +148,8 @@ class CloseInOrderTest {
                 null,
                 null,
                 purpose,
-                List.of());
+                List.of(),
+                null);
     }
 
     private static List<String> lines(JsonNode open, String list) {

@@ -1,0 +1,54 @@
+package org.hito.finance.contribution;
+
+import java.math.BigDecimal;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.finance.ledger.LedgerEntries;
+import org.hito.finance.ledger.SharedExpenses;
+import org.hito.organisation.register.Plain;
+import org.hito.platform.ReadOnce;
+import org.springframework.stereotype.Component;
+
+/** Computes the one balance of a contribution: its receipts less its direct expenses and its share of its project's expenses. */
+@Component
+public class Balances {
+
+    /** @param shared the contribution's share of the expenses that were not recorded against a contribution */
+    public record Balance(BigDecimal shared, BigDecimal left) {}
+
+    /** The balances of some contributions. */
+    public record Sheet(Map<UUID, BigDecimal> shares) {
+
+        public Balance of(Contribution it) {
+            BigDecimal shared = Plain.number(shares.getOrDefault(it.id(), BigDecimal.ZERO));
+            return new Balance(shared, Plain.number(it.unspent().subtract(shared)));
+        }
+    }
+
+    private final LedgerEntries entries;
+
+    Balances(LedgerEntries entries) {
+        this.entries = entries;
+    }
+
+    public Balance of(Contribution contribution) {
+        return of(List.of(contribution)).of(contribution);
+    }
+
+    /** Needs at most one query. */
+    public Sheet of(Collection<Contribution> contributions) {
+        List<UUID> projects = contributions.stream()
+                .filter(it -> it.inProjectBudget() && it.received().signum() > 0)
+                .map(it -> Objects.requireNonNull(it.project()))
+                .distinct()
+                .sorted()
+                .toList();
+        return ReadOnce.read(
+                new Key(projects), () -> new Sheet(SharedExpenses.byContribution(entries.of(List.of(), projects))));
+    }
+
+    private record Key(List<UUID> projects) {}
+}

@@ -1,0 +1,72 @@
+package org.hito.finance.contribution;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.annulment.Annulments;
+import org.hito.audit.Comparison;
+import org.hito.audit.record.TrailedRows;
+import org.hito.finance.ledger.LedgerEntry;
+
+/** Compares the changes and annulments of pledges and movements with their audit entries. */
+final class ChangeComparisons {
+
+    private static final String PAGE = "/contributions/{id}";
+    private static final String ID = "contribution";
+
+    private static final Map<String, PledgeChange.Kind> KINDS = Map.of(
+            ContributionTrail.CORRECTED, PledgeChange.Kind.CORRECTED,
+            ContributionTrail.RESCHEDULED, PledgeChange.Kind.RESCHEDULED,
+            ContributionTrail.WRITTEN_OFF, PledgeChange.Kind.WRITTEN_OFF);
+
+    private ChangeComparisons() {}
+
+    static List<Comparison> of(TrailedRows rows) {
+        return List.of(
+                changes(rows),
+                annulled(rows, Contribution.TYPE, ContributionTrail.ANNULLED, "id AS page FROM contribution"),
+                annulled(
+                        rows,
+                        PledgeChange.WRITE_OFF,
+                        ContributionTrail.WRITE_OFF_ANNULLED,
+                        "contribution AS page FROM contribution_change"),
+                annulled(
+                        rows,
+                        LedgerEntry.TYPE,
+                        ContributionTrail.MOVEMENT_ANNULLED,
+                        "contribution AS page FROM contribution_movement"));
+    }
+
+    private static Comparison annulled(TrailedRows rows, String type, String event, String pageAndTable) {
+        return Annulments.comparison(rows, type, event, PAGE, ID, "SELECT id, " + pageAndTable);
+    }
+
+    private static Comparison changes(TrailedRows rows) {
+        return new Comparison(
+                ID,
+                KINDS.keySet(),
+                List.of("change", ID),
+                List.of(
+                        Comparison.STATUS,
+                        "changedOn",
+                        "writtenOff",
+                        "amountBefore",
+                        "dueBefore",
+                        "termsBefore",
+                        "grounds",
+                        "recordedAt",
+                        Comparison.AUTHOR),
+                Comparison.Match.LAST,
+                rows.of(
+                        PAGE,
+                        ID,
+                        """
+                        SELECT x.id AS change, x.contribution, c.initiative, x.kind AS status, x.day AS "changedOn",
+                          x.written_off AS "writtenOff", x.amount_before AS "amountBefore", x.due_before AS "dueBefore",
+                          x.terms_before AS "termsBefore", x.grounds, x.at AS "recordedAt", x.person AS actor
+                        FROM contribution_change x JOIN contribution c ON c.id = x.contribution
+                        """),
+                (event, value) -> event.equals(value)
+                        ? String.valueOf(KINDS.get(event))
+                        : Comparison.Reading.unlessErased(event, value));
+    }
+}

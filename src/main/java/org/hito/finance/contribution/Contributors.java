@@ -1,0 +1,43 @@
+package org.hito.finance.contribution;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.form.FieldError;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.TaxId;
+import org.hito.workflow.task.Answers;
+import org.springframework.stereotype.Component;
+
+/** Finds the organisation that the field {@code contributor} names, by tax id or by name. */
+@Component
+class Contributors {
+
+    private final ActorRegister register;
+    private final Organisations organisations;
+
+    Contributors(ActorRegister register, Organisations organisations) {
+        this.register = register;
+        this.organisations = organisations;
+    }
+
+    /** A tax id must belong to a registered organisation. */
+    List<FieldError> check(Answers answers) {
+        return answers
+                .text("contributor")
+                .map(String::strip)
+                .filter(it -> TaxId.read(it).isPresent()
+                        && organisations.withTaxId(it).isEmpty())
+                .map(it -> FieldError.of("contributor", "option"))
+                .stream()
+                .toList();
+    }
+
+    /** Registers an organisation whose name is new. */
+    UUID resolve(UUID initiative, String typed) {
+        String name = organisations.withTaxId(typed.strip()).orElse(typed.strip());
+        return Objects.requireNonNull(register.parts(initiative, List.of(name)).get(name))
+                .organisation();
+    }
+}

@@ -1,0 +1,223 @@
+package org.hito.finance.contribution;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.annulment.Annulments;
+import org.hito.audit.TrailEntry;
+import org.hito.finance.ledger.EntryTitles;
+import org.hito.finance.ledger.LedgerEntries;
+import org.hito.finance.ledger.LedgerEntry;
+import org.hito.finance.ledger.Movement;
+import org.hito.finance.ledger.ProjectExpenses;
+import org.hito.finance.ledger.Spending;
+import org.hito.finance.period.MoneyChanges;
+import org.hito.form.FieldError;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.correction.Correctable;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.TaskForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/**
+ * Corrects and annuls receipts and expenses. A correction annuls the entry and records the right one. Both are possible while a project
+ * is frozen or after it has ended.
+ */
+@Component
+class EntryCorrections implements Correctable<LedgerEntry> {
+
+    /** The answers to any of the three forms. */
+    record Values(
+            @Nullable LocalDate day,
+            @Nullable LocalDate spentOn,
+            BigDecimal amount,
+            String concept,
+            @Nullable String payee,
+            @Nullable String purpose,
+            @Nullable String contractNumber,
+            @Nullable String invoiceNumber,
+            @Nullable String budgetLine,
+            @Nullable List<String> evidence) {
+
+        MovementForm movement() {
+            LocalDate date = Objects.requireNonNullElse(day, spentOn);
+            return new MovementForm(
+                    date, amount, concept, payee, contractNumber, invoiceNumber, budgetLine, evidence, null);
+        }
+    }
+
+    /** A change to other fields raises no doubt, because the entry has been confirmed before. */
+    private static final Set<String> DOUBTFUL = Set.of("amount", "payee", "invoiceNumber", "day");
+
+    private final LedgerEntries entries;
+    private final EntryTitles titles;
+    private final EntryForm form;
+    private final EntryLimits limits;
+    private final ContributionTable table;
+    private final Contributions contributions;
+    private final MoveContribution movements;
+    private final MovementDoubts doubts;
+    private final ProjectExpenses expenses;
+    private final PledgeEdits pledges;
+    private final ProjectsFunded projects;
+    private final MoneyChanges changes;
+    private final Annulments annulments;
+    private final ContributionTrail trail;
+    private final TeamAccess team;
+
+    EntryCorrections(
+            LedgerEntries entries,
+            EntryTitles titles,
+            EntryForm form,
+            EntryLimits limits,
+            ContributionTable table,
+            Contributions contributions,
+            MoveContribution movements,
+            MovementDoubts doubts,
+            ProjectExpenses expenses,
+            PledgeEdits pledges,
+            ProjectsFunded projects,
+            MoneyChanges changes,
+            Annulments annulments,
+            ContributionTrail trail,
+            TeamAccess team) {
+        this.entries = entries;
+        this.titles = titles;
+        this.form = form;
+        this.limits = limits;
+        this.table = table;
+        this.contributions = contributions;
+        this.movements = movements;
+        this.doubts = doubts;
+        this.expenses = expenses;
+        this.pledges = pledges;
+        this.projects = projects;
+        this.changes = changes;
+        this.annulments = annulments;
+        this.trail = trail;
+        this.team = team;
+    }
+
+    @Override
+    public String type() {
+        return LedgerEntry.TYPE;
+    }
+
+    @Override
+    public LedgerEntry find(UUID id) {
+        return entries.readable(id);
+    }
+
+    /** The project is locked before the contribution, as everywhere else. */
+    @Override
+    public LedgerEntry lock(UUID id) {
+        LedgerEntry entry = find(id);
+        projects.lock(entry.project());
+        Optional.ofNullable(entry.contribution()).ifPresent(table::locked);
+        return find(id);
+    }
+
+    @Override
+    public UUID initiative(LedgerEntry entry) {
+        return entry.initiative();
+    }
+
+    @Override
+    public String title(LedgerEntry entry) {
+        return titles.of(entry);
+    }
+
+    @Override
+    public String page(LedgerEntry entry) {
+        return entry.page();
+    }
+
+    @Override
+    public Permission permission(LedgerEntry entry) {
+        return team.memberPermission(entry.initiative());
+    }
+
+    @Override
+    public TaskForms.Handed form(LedgerEntry entry) {
+        return form.of(entry);
+    }
+
+    @Override
+    public Map<String, String> aliases(LedgerEntry entry) {
+        return Map.of("day", EntryForm.dayKey(entry), "spentOn", EntryForm.dayKey(entry));
+    }
+
+    @Override
+    public void annul(LedgerEntry entry, String grounds) {
+        Contribution contribution = contributionOf(entry);
+        limits.check(entry, contribution, BigDecimal.ZERO);
+        changes.announce(entry.initiative(), grounds, entry.day());
+        annul(entry, contribution, grounds, null);
+        if (contribution != null) {
+            pledges.keepingFirm(contribution);
+        }
+    }
+
+    @Override
+    public UUID correct(LedgerEntry entry, FormInput input, String grounds) {
+        Contribution contribution = contributionOf(entry);
+        Values values = input.validate(Values.class, answers -> check(entry, contribution, input, answers));
+        Set<String> changed = EntryForm.changed(input, input.data());
+        if (changed.isEmpty()) {
+            throw StateMoved.slip("problem.record-unchanged");
+        }
+        limits.check(entry, contribution, values.amount());
+        UUID source = Objects.requireNonNullElse(entry.contribution(), entry.project());
+        Movement next = movements.movement(entry.kind(), source, values.movement());
+        changes.announce(entry.initiative(), grounds, entry.day(), next.day());
+        annul(entry, contribution, grounds, next.id());
+        boolean doubtful = !Collections.disjoint(changed, DOUBTFUL);
+        if (contribution == null) {
+            Spending expense = Spending.of(source, next, values.purpose(), null);
+            if (doubtful) {
+                expenses.check(entry.initiative(), expense);
+            }
+            String project = Objects.toString(entry.projectName(), "");
+            expenses.add(entry.initiative(), project, expense, input.form().reference());
+        } else {
+            Contribution without = contributions.get(contribution.id());
+            if (doubtful) {
+                doubts.check(without, next);
+            }
+            movements.add(without, next, input.evidence());
+        }
+        return next.id();
+    }
+
+    /** A stored value stays valid, even if a rule would refuse it today: its payee may have joined the cluster since. */
+    private List<FieldError> check(
+            LedgerEntry entry, @Nullable Contribution contribution, FormInput input, Answers answers) {
+        List<FieldError> errors = contribution == null
+                ? projects.owner().checkExpense(Objects.requireNonNull(entry.project()), answers)
+                : movements.check(entry.kind(), contribution, answers);
+        Set<String> changed = EntryForm.changed(input, answers.data());
+        return errors.stream().filter(it -> changed.contains(it.field())).toList();
+    }
+
+    private void annul(
+            LedgerEntry entry, @Nullable Contribution contribution, String grounds, @Nullable UUID replacedBy) {
+        TrailEntry logged =
+                contribution == null ? ProjectExpenses.annulled(entry) : trail.annulled(contribution, entry);
+        annulments.add(type(), entry.id(), grounds, replacedBy, logged);
+        changes.notifyDirector(entry.initiative(), replacedBy != null, title(entry), entry.page());
+    }
+
+    private @Nullable Contribution contributionOf(LedgerEntry entry) {
+        return entry.contribution() == null ? null : contributions.get(entry.contribution());
+    }
+}

@@ -1,0 +1,70 @@
+package org.hito.finance.contribution;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.finance.ledger.LedgerEntry;
+import org.hito.finance.period.MoneyChanges;
+import org.hito.organisation.register.Plain;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Fills the form in which a receipt or an expense was entered with its stored values. */
+@Component
+class EntryForm {
+
+    private final ObjectProvider<TaskForms> forms;
+    private final JsonMapper json;
+
+    EntryForm(ObjectProvider<TaskForms> forms, JsonMapper json) {
+        this.forms = forms;
+        this.json = json;
+    }
+
+    TaskForms.Handed of(LedgerEntry it) {
+        boolean shared = it.contribution() == null;
+        ObjectNode data = json.createObjectNode()
+                .put(dayKey(it), it.day().toString())
+                .put("amount", it.amount())
+                .put("concept", it.concept())
+                .put("payee", it.payee())
+                .put("purpose", it.category())
+                .put("contractNumber", it.contractNumber())
+                .put("invoiceNumber", it.invoiceNumber())
+                .put("budgetLine", it.budgetLine());
+        it.evidence().forEach(data.putArray("evidence")::add);
+        String id = shared ? "record-spending" : MoveContribution.form(it.kind());
+        TaskForms.Handed form =
+                forms.getObject().blank(id, new FormPrefill(data.removeNulls(), Map.of(), it.currency()), it.id());
+        return form.offering(form.schema().without(MoneyChanges.GROUNDS));
+    }
+
+    /** The form of a shared expense has another key for the date. */
+    static String dayKey(LedgerEntry it) {
+        return it.contribution() == null ? "spentOn" : "day";
+    }
+
+    /** The keys whose validated answers differ from the stored values. */
+    static Set<String> changed(FormInput input, ObjectNode answers) {
+        ObjectNode stored = input.form().initial();
+        return Stream.concat(stored.propertyNames().stream(), answers.propertyNames().stream())
+                .filter(key -> !plain(stored.path(key)).equals(plain(answers.path(key))))
+                .collect(Collectors.toSet());
+    }
+
+    private static String plain(JsonNode value) {
+        if (value.isNumber()) {
+            return Plain.number(value.decimalValue()).toPlainString();
+        }
+        return value.isArray() && !value.isEmpty()
+                ? value.toString()
+                : value.asString("").strip();
+    }
+}

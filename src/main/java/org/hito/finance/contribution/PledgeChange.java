@@ -1,0 +1,43 @@
+package org.hito.finance.contribution;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.UUID;
+import org.hito.organisation.register.Plain;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A correction, rescheduling or write-off of a pledge.
+ *
+ * @param writtenOff zero unless it is a write-off
+ * @param termsBefore see {@link Promise#terms}
+ */
+public record PledgeChange(
+        UUID id,
+        UUID contribution,
+        Kind kind,
+        LocalDate day,
+        BigDecimal writtenOff,
+        BigDecimal amountBefore,
+        @Nullable LocalDate dueBefore,
+        String termsBefore,
+        String grounds,
+        UUID person,
+        Instant at,
+        boolean annulled) {
+
+    /** The name under which write-offs are annulled. */
+    static final String WRITE_OFF = "write-off";
+
+    public enum Kind {
+        CORRECTED,
+        RESCHEDULED,
+        WRITTEN_OFF
+    }
+
+    public PledgeChange {
+        writtenOff = Plain.number(writtenOff);
+        amountBefore = Plain.number(amountBefore);
+    }
+}

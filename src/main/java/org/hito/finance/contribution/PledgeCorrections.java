@@ -1,0 +1,175 @@
+package org.hito.finance.contribution;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.hito.annulment.Annulments;
+import org.hito.annulment.DependentRecords;
+import org.hito.annulment.DependentRecords.Dependent;
+import org.hito.command.Target;
+import org.hito.finance.ledger.AmountDoubts;
+import org.hito.finance.ledger.EntryTitles;
+import org.hito.finance.ledger.LedgerEntries;
+import org.hito.finance.ledger.LedgerEntry;
+import org.hito.finance.period.MoneyChanges;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.correction.Correctable;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.TaskForms;
+import org.springframework.stereotype.Component;
+
+/** Corrects and annuls pledges. A corrected pledge keeps its id, because its movements refer to it. */
+@Component
+class PledgeCorrections implements Correctable<Contribution> {
+
+    private final ContributionList list;
+    private final ContributionTable table;
+    private final PledgeForm form;
+    private final PledgeEdits edits;
+    private final Contributors contributors;
+    private final LedgerEntries entries;
+    private final EntryTitles titles;
+    private final AmountDoubts doubts;
+    private final MoneyChanges changes;
+    private final Annulments annulments;
+    private final ContributionTrail trail;
+    private final TeamAccess team;
+
+    PledgeCorrections(
+            ContributionList list,
+            ContributionTable table,
+            PledgeForm form,
+            PledgeEdits edits,
+            Contributors contributors,
+            LedgerEntries entries,
+            EntryTitles titles,
+            AmountDoubts doubts,
+            MoneyChanges changes,
+            Annulments annulments,
+            ContributionTrail trail,
+            TeamAccess team) {
+        this.list = list;
+        this.table = table;
+        this.form = form;
+        this.edits = edits;
+        this.contributors = contributors;
+        this.entries = entries;
+        this.titles = titles;
+        this.doubts = doubts;
+        this.changes = changes;
+        this.annulments = annulments;
+        this.trail = trail;
+        this.team = team;
+    }
+
+    @Override
+    public String type() {
+        return Contribution.TYPE;
+    }
+
+    @Override
+    public Contribution find(UUID id) {
+        return list.seen(id);
+    }
+
+    @Override
+    public Contribution lock(UUID id) {
+        return list.lock(Target.of(id));
+    }
+
+    @Override
+    public UUID initiative(Contribution pledge) {
+        return pledge.initiative();
+    }
+
+    @Override
+    public String title(Contribution pledge) {
+        return form.title(pledge);
+    }
+
+    @Override
+    public String page(Contribution pledge) {
+        return pledge.page();
+    }
+
+    /** A withdrawn pledge can be annulled too, which also removes it from the statements of earlier periods. */
+    @Override
+    public Permission permission(Contribution pledge) {
+        return team.permission(pledge.initiative());
+    }
+
+    @Override
+    public void annul(Contribution pledge, String grounds) {
+        refuse("problem.contribution-has-movements", pledge, it -> true);
+        changes.announce(pledge.initiative(), grounds, pledge.day(), pledge.expectedOn());
+        annulments.add(type(), pledge.id(), grounds, null, trail.annulled(pledge));
+        edits.keepingFirm(pledge);
+        changes.notifyDirector(pledge.initiative(), false, title(pledge), pledge.page());
+    }
+
+    @Override
+    public TaskForms.Handed form(Contribution pledge) {
+        pledge.standing(Permission.granted()).require();
+        return form.of(pledge);
+    }
+
+    @Override
+    public UUID correct(Contribution before, FormInput input, String grounds) {
+        RecordContributionForm typed = input.validate(RecordContributionForm.class, contributors::check);
+        UUID organisation = typed.contributor().strip().equals(before.contributor())
+                ? before.organisation()
+                : contributors.resolve(before.initiative(), typed.contributor());
+        Promise terms = typed.by(organisation).usable(before.from(), before.until());
+        if (terms.equals(Promise.of(before))) {
+            throw StateMoved.slip("problem.record-unchanged");
+        }
+        check(before, terms);
+        LocalDate day = Objects.requireNonNullElse(terms.pledgedOn(), before.day());
+        changes.announce(
+                before.initiative(),
+                grounds,
+                before.day(),
+                before.expectedOn(),
+                day,
+                Objects.requireNonNullElse(terms.due(), day));
+        table.change(before.id(), terms);
+        table.redate(before.id(), terms.pledgedOn());
+        Contribution after = edits.record(before, PledgeChange.Kind.CORRECTED, BigDecimal.ZERO, grounds);
+        if (after.amount().compareTo(before.amount()) != 0) {
+            doubts.checkPledge(after.initiative(), after.id(), after.amount(), after.currency());
+        }
+        changes.notifyDirector(before.initiative(), true, title(before), before.page());
+        return before.id();
+    }
+
+    private void check(Contribution before, Promise terms) {
+        if (!terms.currency().equals(before.currency())) {
+            refuse("problem.contribution-currency", before, it -> true);
+        }
+        LocalDate pledgedOn = terms.pledgedOn();
+        if (pledgedOn != null && !pledgedOn.equals(before.pledgedOn())) {
+            refuse("problem.contribution-earlier-movements", before, it -> it.day()
+                    .isBefore(pledgedOn));
+            doubts.checkDate(pledgedOn);
+        }
+        if (terms.amount().compareTo(before.writtenOff()) < 0) {
+            throw new StateMoved("problem.contribution-below-write-off", before.writtenOff(), before.currency());
+        }
+        if (!before.cash() && terms.amount().compareTo(before.received()) < 0) {
+            refuse("problem.contribution-below-received", before, LedgerEntry::receipt);
+        }
+    }
+
+    private void refuse(String problem, Contribution pledge, Predicate<LedgerEntry> inTheWay) {
+        List<Dependent> found = titles.dependents(
+                entries.of(List.of(pledge.id()), List.of()).stream().filter(inTheWay));
+        if (!found.isEmpty()) {
+            throw new DependentRecords(problem, found);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package org.hito.finance.contribution;
+
+import java.math.BigDecimal;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.springframework.stereotype.Component;
+
+/** Stores a correction, rescheduling or write-off of a pledge with its audit entry. The caller holds the pledge's lock. */
+@Component
+class PledgeEdits {
+
+    private final Contributions contributions;
+    private final PledgeChanges changes;
+    private final MovementTable movements;
+    private final ProjectsFunded projects;
+    private final ContributionTrail trail;
+
+    PledgeEdits(
+            Contributions contributions,
+            PledgeChanges changes,
+            MovementTable movements,
+            ProjectsFunded projects,
+            ContributionTrail trail) {
+        this.contributions = contributions;
+        this.changes = changes;
+        this.movements = movements;
+        this.projects = projects;
+        this.trail = trail;
+    }
+
+    /** Call it after the contribution's own row has been changed. Returns the contribution as it is now. */
+    Contribution record(Contribution before, PledgeChange.Kind kind, BigDecimal writtenOff, String grounds) {
+        PledgeChange change = changes.add(before, kind, writtenOff, grounds);
+        Contribution after = keepingFirm(before);
+        trail.edited(after, change, movements.byForm(before.id()));
+        return after;
+    }
+
+    /** Reads a contribution again after a change, which is refused if it took a firm's only contribution from a project. */
+    Contribution keepingFirm(Contribution before) {
+        Contribution after = contributions.get(before.id());
+        if (before.ofFirm() && !after.ofFirm()) {
+            projects.spares(before).require();
+        }
+        return after;
+    }
+
+    /** Rescheduling and writing off need something that is still expected. */
+    static Permission outstanding(Contribution it) {
+        return Permission.granted()
+                .unless(it.outstanding().signum() == 0, () -> StateMoved.slip("problem.contribution-settled"));
+    }
+}

@@ -1,0 +1,68 @@
+package org.hito.finance.contribution;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.finance.ledger.AmountDoubts;
+import org.hito.finance.period.MoneyChanges;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.Order;
+
+/** Sets a new due date for the outstanding part of a pledge. The first due date stays visible. */
+@Order(4)
+@CommandRoute(
+        name = "reschedule-contribution",
+        summary = "Set a new due date for the outstanding part of a pledge, with reasons",
+        page = "/contributions/{id}/reschedule",
+        may = "reschedule",
+        errors = CommandRoute.Errors.ALL,
+        notice = "funding.rescheduled")
+public class ReschedulePledge implements InputCommand<Contribution, ReschedulePledge.NewDueDate, Contribution> {
+
+    /** @param due today or later */
+    public record NewDueDate(@Nullable String due, @Nullable String grounds) {}
+
+    private final ContributionTable table;
+    private final PledgeEdits edits;
+    private final MoneyChanges changes;
+    private final AmountDoubts doubts;
+    private final TeamAccess team;
+
+    ReschedulePledge(
+            ContributionTable table, PledgeEdits edits, MoneyChanges changes, AmountDoubts doubts, TeamAccess team) {
+        this.table = table;
+        this.edits = edits;
+        this.changes = changes;
+        this.doubts = doubts;
+        this.team = team;
+    }
+
+    @Override
+    public Permission permission(Contribution contribution) {
+        return contribution.standing(team.permission(contribution.initiative()));
+    }
+
+    @Override
+    public Permission precondition(Contribution contribution) {
+        return PledgeEdits.outstanding(contribution);
+    }
+
+    @Override
+    public Contribution execute(Contribution contribution, NewDueDate input, InputCheck check) {
+        LocalDate due = check.day("due", input.due());
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        if (due.equals(contribution.due())) {
+            throw StateMoved.slip("problem.record-unchanged");
+        }
+        changes.announce(contribution.initiative(), grounds, contribution.expectedOn(), due);
+        doubts.checkDate(due);
+        table.reschedule(contribution.id(), due);
+        return edits.record(contribution, PledgeChange.Kind.RESCHEDULED, BigDecimal.ZERO, grounds);
+    }
+}

@@ -1,0 +1,101 @@
+package org.hito.finance.contribution;
+
+import java.util.UUID;
+import org.hito.annulment.Annullable;
+import org.hito.annulment.Annulments;
+import org.hito.command.Target;
+import org.hito.finance.period.MoneyChanges;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.platform.web.Amounts;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Annuls a write-off, so that its amount is expected again. */
+@Component
+class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
+
+    record WriteOff(PledgeChange change, Contribution contribution) {}
+
+    private final PledgeChanges pledgeChanges;
+    private final ContributionList contributions;
+    private final Annulments annulments;
+    private final MoneyChanges changes;
+    private final ContributionTrail trail;
+    private final TeamAccess team;
+    private final Amounts amounts;
+    private final MessageSource messages;
+
+    WriteOffAnnulment(
+            PledgeChanges pledgeChanges,
+            ContributionList contributions,
+            Annulments annulments,
+            MoneyChanges changes,
+            ContributionTrail trail,
+            TeamAccess team,
+            Amounts amounts,
+            MessageSource messages) {
+        this.pledgeChanges = pledgeChanges;
+        this.contributions = contributions;
+        this.annulments = annulments;
+        this.changes = changes;
+        this.trail = trail;
+        this.team = team;
+        this.amounts = amounts;
+        this.messages = messages;
+    }
+
+    @Override
+    public String type() {
+        return PledgeChange.WRITE_OFF;
+    }
+
+    @Override
+    public WriteOff find(UUID id) {
+        PledgeChange change = change(id);
+        return new WriteOff(change, contributions.seen(change.contribution()));
+    }
+
+    @Override
+    public WriteOff lock(UUID id) {
+        PledgeChange change = change(id);
+        return new WriteOff(change, contributions.lock(Target.of(change.contribution())));
+    }
+
+    private PledgeChange change(UUID id) {
+        return pledgeChanges
+                .find(id)
+                .filter(it -> it.kind() == PledgeChange.Kind.WRITTEN_OFF)
+                .orElseThrow(() -> new NotFound(ContributionList.NOT_FOUND));
+    }
+
+    @Override
+    public String title(WriteOff it) {
+        Object[] arguments = {
+            amounts.of(it.change().writtenOff(), it.contribution().currency()),
+            it.contribution().contributor()
+        };
+        return messages.getMessage("funding.write-off.title", arguments, LocaleContextHolder.getLocale());
+    }
+
+    @Override
+    public String page(WriteOff it) {
+        return it.contribution().page();
+    }
+
+    @Override
+    public Permission permission(WriteOff it) {
+        return it.contribution().standing(team.permission(it.contribution().initiative()));
+    }
+
+    @Override
+    public void annul(WriteOff it, String grounds) {
+        Contribution pledge = it.contribution();
+        changes.announce(
+                pledge.initiative(), grounds, pledge.expectedOn(), it.change().day());
+        annulments.add(type(), it.change().id(), grounds, null, trail.annulled(pledge, it.change()));
+        changes.notifyDirector(pledge.initiative(), false, title(it), page(it));
+    }
+}

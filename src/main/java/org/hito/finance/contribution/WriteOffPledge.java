@@ -1,0 +1,87 @@
+package org.hito.finance.contribution;
+
+import java.math.BigDecimal;
+import java.util.Map;
+import java.util.Objects;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
+import org.hito.command.Target;
+import org.hito.finance.period.MoneyChanges;
+import org.hito.form.FieldError;
+import org.hito.form.typed.TypedAmount;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Permission;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.Order;
+
+/** Gives up some or all of the outstanding part of a pledge. */
+@Order(5)
+@CommandRoute(
+        name = "write-off-contribution",
+        summary = "Write off some or all of the outstanding part of a pledge, with reasons",
+        page = "/contributions/{id}/write-off",
+        may = "write-off",
+        errors = CommandRoute.Errors.ALL,
+        notice = "funding.written-off")
+@Irreversible("confirm.write-off-pledge")
+public class WriteOffPledge implements InputCommand<Contribution, WriteOffPledge.PledgeWriteOff, Contribution> {
+
+    /** @param amount all that is outstanding, if it is absent */
+    public record PledgeWriteOff(@Nullable BigDecimal amount, @Nullable String grounds) {}
+
+    private static final String AMOUNT = "amount";
+    private static final int DECIMALS = 2;
+
+    private final PledgeEdits edits;
+    private final MoneyChanges changes;
+    private final CommunityCalendar calendar;
+    private final TeamAccess team;
+
+    WriteOffPledge(PledgeEdits edits, MoneyChanges changes, CommunityCalendar calendar, TeamAccess team) {
+        this.edits = edits;
+        this.changes = changes;
+        this.calendar = calendar;
+        this.team = team;
+    }
+
+    @Override
+    public Permission permission(Contribution contribution) {
+        return contribution.standing(team.permission(contribution.initiative()));
+    }
+
+    @Override
+    public Permission precondition(Contribution contribution) {
+        return PledgeEdits.outstanding(contribution);
+    }
+
+    @Override
+    public Contribution execute(Contribution contribution, PledgeWriteOff input, InputCheck check) {
+        BigDecimal outstanding = contribution.outstanding();
+        BigDecimal amount = Objects.requireNonNullElse(input.amount(), outstanding);
+        boolean fits = amount.signum() > 0
+                && amount.compareTo(outstanding) <= 0
+                && amount.stripTrailingZeros().scale() <= DECIMALS;
+        if (!fits && outstanding.signum() > 0) {
+            check.add(new FieldError(
+                    AMOUNT,
+                    amount.compareTo(outstanding) > 0 ? "max" : "min",
+                    Map.of("kind", "write-off", "limit", outstanding, "currency", contribution.currency())));
+        }
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        changes.announce(contribution.initiative(), grounds, contribution.expectedOn(), calendar.today());
+        return edits.record(contribution, PledgeChange.Kind.WRITTEN_OFF, amount, grounds);
+    }
+
+    /** The page takes an amount as people type it. One that cannot be read is reported like zero. */
+    @Override
+    public PledgeWriteOff fromPage(Target target) {
+        String typed = Objects.toString(target.parameter(AMOUNT), "");
+        BigDecimal amount =
+                typed.isBlank() ? null : TypedAmount.read(typed, DECIMALS, "").orElse(BigDecimal.ZERO);
+        return new PledgeWriteOff(amount, target.parameter("grounds"));
+    }
+}

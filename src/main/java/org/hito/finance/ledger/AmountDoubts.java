@@ -1,0 +1,105 @@
+package org.hito.finance.ledger;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.platform.Doubts;
+import org.hito.platform.PlainName;
+import org.hito.platform.web.Amounts;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Raises the doubts that apply to all kinds of money. Call it before the new entry is stored. */
+@Component
+public class AmountDoubts {
+
+    /** Fewer earlier entries than this say nothing about what is usual. */
+    private static final int MIN_SAMPLE = 3;
+
+    private static final BigDecimal UNUSUAL_FACTOR = BigDecimal.TEN;
+    private static final int DISTANT_YEARS = 10;
+
+    private final JdbcClient jdbc;
+    private final LedgerEntries entries;
+    private final EntryTitles titles;
+    private final Doubts doubts;
+    private final Amounts amounts;
+    private final Moments moments;
+
+    AmountDoubts(
+            JdbcClient jdbc,
+            LedgerEntries entries,
+            EntryTitles titles,
+            Doubts doubts,
+            Amounts amounts,
+            Moments moments) {
+        this.jdbc = jdbc;
+        this.entries = entries;
+        this.titles = titles;
+        this.doubts = doubts;
+        this.amounts = amounts;
+        this.moments = moments;
+    }
+
+    /**
+     * Compares a receipt or an expense with the earlier ones of its source or, if those are too few, of its initiative.
+     *
+     * @param source the id of its contribution, or of its project if it is a shared expense
+     */
+    public void checkMovement(UUID initiative, UUID source, Movement.Kind kind, BigDecimal amount, String currency) {
+        jdbc.sql(
+                        """
+                        SELECT percentile_disc(0.5) WITHIN GROUP (ORDER BY amount) FROM (
+                          SELECT amount, coalesce(contribution, project) = ? AS own FROM finance_movement
+                          WHERE initiative = ? AND kind = ? AND currency = ? AND amount > 0) m
+                        GROUP BY ROLLUP (own) HAVING count(*) >= ? AND own IS NOT FALSE ORDER BY own NULLS LAST LIMIT 1
+                        """)
+                .params(source, initiative, kind.name(), currency, MIN_SAMPLE)
+                .query(BigDecimal.class)
+                .optional()
+                .ifPresent(usual -> compare(amount, usual, currency));
+    }
+
+    /** @param except the pledge itself, if it is being corrected */
+    public void checkPledge(UUID initiative, @Nullable UUID except, BigDecimal amount, String currency) {
+        jdbc.sql(
+                        """
+                        SELECT percentile_disc(0.5) WITHIN GROUP (ORDER BY amount) FROM contribution_now
+                        WHERE initiative = ? AND currency = ? AND amount > 0 AND withdrawn_at IS NULL AND id IS DISTINCT FROM ?::uuid
+                        HAVING count(*) >= ?
+                        """)
+                .params(initiative, currency)
+                .param(except)
+                .param(MIN_SAMPLE)
+                .query(BigDecimal.class)
+                .optional()
+                .ifPresent(usual -> compare(amount, usual, currency));
+    }
+
+    private void compare(BigDecimal amount, BigDecimal usual, String currency) {
+        if (amount.compareTo(usual.multiply(UNUSUAL_FACTOR)) >= 0) {
+            doubts.raise("UNUSUAL_AMOUNT", amounts.of(amount, currency), amounts.of(usual, currency));
+        }
+    }
+
+    public void checkInvoice(UUID initiative, @Nullable String payee, @Nullable String invoice) {
+        if (payee == null || invoice == null || invoice.isBlank()) {
+            return;
+        }
+        entries.withInvoice(initiative, invoice).stream()
+                .filter(it -> PlainName.withoutLegalForm(Objects.toString(it.payee(), ""))
+                        .equals(PlainName.withoutLegalForm(payee)))
+                .findFirst()
+                .ifPresent(it -> doubts.raise("DUPLICATE_INVOICE", invoice, payee, titles.of(it)));
+    }
+
+    public void checkDate(LocalDate day) {
+        if (Math.abs(ChronoUnit.YEARS.between(day, moments.today())) >= DISTANT_YEARS) {
+            doubts.raise("DISTANT_DATE", moments.day(day), DISTANT_YEARS);
+        }
+    }
+}

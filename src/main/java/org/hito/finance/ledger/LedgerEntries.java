@@ -1,0 +1,166 @@
+package org.hito.finance.ledger;
+
+import java.math.BigDecimal;
+import java.sql.Timestamp;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.TeamAccess;
+import org.hito.organisation.register.Plain;
+import org.hito.platform.Cursor;
+import org.hito.platform.NotFound;
+import org.hito.platform.PageOf;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.Rows;
+import org.hito.platform.SearchWords;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
+import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
+
+/** Reads receipts and expenses. Only {@link #readable}, {@link #page} and {@link #totals} apply the read rule; other callers check it themselves. */
+@Component
+public class LedgerEntries {
+
+    /** The sums of the filtered entries in one currency, of operations or of projects. */
+    public record LedgerTotal(String currency, boolean ofProjects, BigDecimal received, BigDecimal spent) {
+
+        public LedgerTotal {
+            received = Plain.number(received);
+            spent = Plain.number(spent);
+        }
+    }
+
+    public static final String NOT_FOUND = "problem.not-found";
+
+    private static final Rows<LedgerEntry> ROW = Rows.of(LedgerEntry.class);
+    private static final String NEWEST_FIRST = " ORDER BY day DESC, recorded_at DESC, id DESC";
+    private static final String CONTRIBUTOR = "(SELECT name FROM organisation_view o WHERE o.id = m.organisation)";
+
+    private final JdbcClient jdbc;
+    private final InitiativeAccess access;
+    private final TeamAccess team;
+
+    LedgerEntries(JdbcClient jdbc, InitiativeAccess access, TeamAccess team) {
+        this.jdbc = jdbc;
+        this.access = access;
+        this.team = team;
+    }
+
+    /** Also finds an annulled entry. */
+    public Optional<LedgerEntry> find(UUID id) {
+        return ReadOnce.read(new One(id), () -> select("SELECT * FROM finance_movement_entered WHERE id = ?")
+                .param(id)
+                .query(ROW)
+                .optional());
+    }
+
+    /** Like {@link #find}, for the team and auditors. For anybody else the entry does not exist. */
+    public LedgerEntry readable(UUID id) {
+        return find(id).filter(it -> team.readsConfidential(it.initiative()))
+                .orElseThrow(() -> new NotFound(NOT_FOUND));
+    }
+
+    private record One(UUID id) {}
+
+    /** The entries of these contributions and of these projects, newest first. */
+    public List<LedgerEntry> of(Collection<UUID> contributions, Collection<UUID> projects) {
+        if (contributions.isEmpty() && projects.isEmpty()) {
+            return List.of();
+        }
+        return select(
+                        """
+                        SELECT * FROM finance_movement WHERE contribution = ANY (?)
+                        UNION SELECT * FROM finance_movement WHERE project = ANY (?)
+                        """)
+                .param(contributions.toArray(UUID[]::new))
+                .param(projects.toArray(UUID[]::new))
+                .query(ROW)
+                .list();
+    }
+
+    /** The expenses of an initiative that have this invoice number, ignoring case, spaces and punctuation. */
+    List<LedgerEntry> withInvoice(UUID initiative, String number) {
+        String plain = "regexp_replace(lower(%s), '[^[:alnum:]]', '', 'g')";
+        return select("SELECT * FROM finance_movement WHERE initiative = ? AND %s = %s"
+                        .formatted(plain.formatted("invoice_number"), plain.formatted("?")))
+                .params(initiative, number)
+                .query(ROW)
+                .list();
+    }
+
+    /**
+     * The entries that the current user may read, newest first.
+     *
+     * @param initiative null for all initiatives
+     */
+    public PageOf<LedgerEntry> page(@Nullable UUID initiative, LedgerFilter filter, @Nullable String after, int limit) {
+        Cursor cursor = Cursor.parse(after, 3);
+        String rows = "SELECT * " + from(initiative, filter)
+                + (cursor == null ? "" : " AND (day, recorded_at, id) < (:day, :at, :id)") + NEWEST_FIRST
+                + " LIMIT :rows";
+        StatementSpec query = bind(select(rows), initiative, filter).param("rows", limit + 1);
+        if (cursor != null) {
+            query = query.param("day", cursor.day(0))
+                    .param("at", Timestamp.from(cursor.instant(1)))
+                    .param("id", cursor.id(2));
+        }
+        return PageOf.cut(query.query(ROW).list(), limit, it -> Cursor.of(it.day(), it.recordedAt(), it.id()));
+    }
+
+    /** The sums of all pages. */
+    public List<LedgerTotal> totals(@Nullable UUID initiative, LedgerFilter filter) {
+        String sql =
+                """
+                SELECT currency, project IS NOT NULL AS of_projects,
+                  coalesce(sum(amount) FILTER (WHERE kind = 'RECEIVED'), 0) AS received,
+                  coalesce(sum(amount) FILTER (WHERE kind = 'SPENT'), 0) AS spent
+                %s GROUP BY 1, 2 ORDER BY 1, 2
+                """
+                        .formatted(from(initiative, filter));
+        return bind(jdbc.sql(sql), initiative, filter)
+                .query(Rows.of(LedgerTotal.class))
+                .list();
+    }
+
+    private StatementSpec select(String rows) {
+        return jdbc.sql(
+                """
+                SELECT m.*, %s AS contributor, (SELECT name FROM initiative_view i WHERE i.id = m.initiative) AS initiative_name,
+                  (SELECT name FROM finance_project p WHERE p.id = m.project) AS project_name
+                FROM (%s) m %s
+                """
+                        .formatted(CONTRIBUTOR, rows, NEWEST_FIRST));
+    }
+
+    private static String from(@Nullable UUID initiative, LedgerFilter filter) {
+        String searched = SearchWords.plainSql(
+                "concat_ws(' ', concept, payee, contract_number, invoice_number, budget_line, " + CONTRIBUTOR + ")");
+        return "FROM finance_movement_entered m WHERE " + (filter.listsAnnulled() ? "annulled" : "NOT annulled")
+                + (initiative == null
+                        ? " AND initiative = ANY (ARRAY(" + InitiativeAccess.ALL_SEEN + "))"
+                        : " AND initiative = :initiative AND (SELECT " + InitiativeAccess.SEEN
+                                + " FROM initiative_view i WHERE i.id = :initiative)")
+                + (filter.year() == null ? "" : " AND extract(year FROM day) = :year")
+                + (filter.kind() == null ? "" : " AND kind = :kind")
+                + (filter.funds() == null ? "" : " AND (project IS NOT NULL) = :ofProjects")
+                + (filter.project() == null ? "" : " AND project = :project")
+                + (filter.contribution() == null ? "" : " AND contribution = :contribution")
+                + (StringUtils.hasText(filter.q()) ? " AND " + searched + " LIKE ALL (:words)" : "");
+    }
+
+    private StatementSpec bind(StatementSpec statement, @Nullable UUID initiative, LedgerFilter filter) {
+        return access.bindAtWork(statement)
+                .param("initiative", initiative)
+                .param("year", filter.year())
+                .param("kind", Objects.toString(filter.kind(), null))
+                .param("ofProjects", filter.funds() == LedgerFilter.Funds.PROJECTS)
+                .param("project", filter.project())
+                .param("contribution", filter.contribution())
+                .param("words", SearchWords.all(Objects.toString(filter.q(), "")));
+    }
+}

@@ -1,0 +1,65 @@
+package org.hito.finance.ledger;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.organisation.register.Plain;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A receipt or an expense, of operations or of a project.
+ *
+ * @param contribution null for a project's shared expense, as are {@code organisation} and {@code contributor}
+ * @param cash false for a contribution in kind, whose amount is its value
+ * @param category what a shared expense was for
+ * @param evidence ids of documents of the initiative
+ * @param recordedBy null where nobody typed it, as in data from an earlier version
+ */
+public record LedgerEntry(
+        UUID id,
+        UUID initiative,
+        String initiativeName,
+        @Nullable UUID project,
+        @Nullable String projectName,
+        @Nullable UUID contribution,
+        @Nullable UUID organisation,
+        @Nullable String contributor,
+        @Nullable String contributionPurpose,
+        Movement.Kind kind,
+        LocalDate day,
+        BigDecimal amount,
+        String currency,
+        boolean cash,
+        String concept,
+        @Nullable String payee,
+        @Nullable String contractNumber,
+        @Nullable String invoiceNumber,
+        @Nullable String budgetLine,
+        @Nullable String category,
+        List<String> evidence,
+        @Nullable UUID recordedBy,
+        Instant recordedAt,
+        boolean annulled) {
+
+    /** The name under which entries are corrected and annulled. */
+    public static final String TYPE = "movement";
+
+    public LedgerEntry {
+        amount = Plain.number(amount);
+    }
+
+    public boolean receipt() {
+        return kind == Movement.Kind.RECEIVED;
+    }
+
+    /** Whether it is part of a project's cash in pesos. Gates limit those expenses, and those receipts pay the shared ones. */
+    public boolean inProjectBudget() {
+        return project != null && cash && currency.equals(Spendings.CURRENCY);
+    }
+
+    public String page() {
+        return "/movements/" + id;
+    }
+}

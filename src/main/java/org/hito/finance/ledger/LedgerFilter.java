@@ -1,0 +1,32 @@
+package org.hito.finance.ledger;
+
+import io.swagger.v3.oas.annotations.Parameter;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Narrows the ledger. A null component sets no limit. */
+public record LedgerFilter(
+        @Parameter(description = "Only entries dated in this calendar year") @Nullable Integer year,
+        Movement.@Nullable Kind kind,
+        @Parameter(description = "Only the entries of operations, or only those of projects") @Nullable Funds funds,
+        @Nullable UUID project,
+        @Nullable UUID contribution,
+        @Parameter(description = "Text in the concept, contributor, payee, contract, invoice or budget line") @Nullable
+                String q,
+        @Parameter(description = "`true` lists the annulled entries instead") @Nullable Boolean annulled) {
+
+    private static final LedgerFilter ALL = new LedgerFilter(null, null, null, null, null, null, null);
+
+    public enum Funds {
+        OPERATIONS,
+        PROJECTS
+    }
+
+    public boolean narrows() {
+        return !equals(ALL);
+    }
+
+    public boolean listsAnnulled() {
+        return Boolean.TRUE.equals(annulled);
+    }
+}

@@ -1,0 +1,92 @@
+package org.hito.finance.ledger;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.platform.Doubts;
+import org.hito.platform.web.Amounts;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Records the shared expenses of projects. The caller has locked the project and checked what its gates have released. */
+@Component
+public class ProjectExpenses {
+
+    private final Spendings spendings;
+    private final LedgerEntries entries;
+    private final AmountDoubts amountDoubts;
+    private final Doubts doubts;
+    private final Amounts amounts;
+    private final Trail trail;
+
+    ProjectExpenses(
+            Spendings spendings,
+            LedgerEntries entries,
+            AmountDoubts amountDoubts,
+            Doubts doubts,
+            Amounts amounts,
+            Trail trail) {
+        this.spendings = spendings;
+        this.entries = entries;
+        this.amountDoubts = amountDoubts;
+        this.doubts = doubts;
+        this.amounts = amounts;
+        this.trail = trail;
+    }
+
+    /** Raises the doubts about an expense that is about to be added. */
+    public void check(UUID initiative, Spending it) {
+        amountDoubts.checkMovement(initiative, it.project(), Movement.Kind.SPENT, it.amount(), Spendings.CURRENCY);
+        amountDoubts.checkInvoice(initiative, it.payee(), it.invoiceNumber());
+        List<LedgerEntry> cash = entries.of(List.of(), List.of(it.project())).stream()
+                .filter(LedgerEntry::inProjectBudget)
+                .toList();
+        BigDecimal available = cash.stream()
+                .map(entry -> entry.receipt() ? entry.amount() : entry.amount().negate())
+                .reduce(BigDecimal.ZERO, BigDecimal::add)
+                .max(BigDecimal.ZERO);
+        // A project whose receipts are not recorded has no balance to compare with.
+        if (cash.stream().anyMatch(LedgerEntry::receipt) && it.amount().compareTo(available) > 0) {
+            doubts.raise("ABOVE_PROJECT_CASH", amounts.of(available, Spendings.CURRENCY));
+        }
+    }
+
+    /** @param reference the form and its version */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void add(UUID initiative, String projectName, Spending it, String reference) {
+        spendings.add(it);
+        trail.record(entry("project.money-spent", initiative, it.project(), projectName)
+                .with("expense", it.id().toString())
+                .with("amount", it.amount())
+                .with("payee", it.payee())
+                .with("contractNumber", it.contractNumber())
+                .with("invoiceNumber", it.invoiceNumber())
+                .with("budgetLine", it.budgetLine())
+                .with("concept", it.concept())
+                .with("spentOn", it.spentOn().toString())
+                .with("documents", it.evidence())
+                .with("spentFor", it.purpose())
+                .with("recordedAt", it.recordedAt().toString())
+                .reference(reference));
+    }
+
+    /** The audit entry of an annulled shared expense. */
+    public static TrailEntry annulled(LedgerEntry it) {
+        UUID project = Objects.requireNonNull(it.project());
+        return entry("project.expense-annulled", it.initiative(), project, Objects.toString(it.projectName(), ""))
+                .with("expense", it.id().toString())
+                .with("amount", it.amount())
+                .with("concept", it.concept());
+    }
+
+    private static TrailEntry entry(String event, UUID initiative, UUID project, String name) {
+        return TrailEntry.of(AuditStream.initiative(initiative), event)
+                .with("project", project.toString())
+                .with("name", name);
+    }
+}

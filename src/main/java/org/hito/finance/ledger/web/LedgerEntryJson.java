@@ -1,0 +1,66 @@
+package org.hito.finance.ledger.web;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.finance.ledger.LedgerEntry;
+import org.hito.finance.ledger.Movement;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A receipt or an expense.
+ *
+ * @param contribution null for a project's shared expense
+ * @param project null for an entry of operations
+ * @param cash false for a contribution in kind, whose amount is its value
+ * @param purpose what a shared expense was for
+ * @param evidence ids of documents
+ */
+@Schema(name = "LedgerEntry")
+record LedgerEntryJson(
+        UUID id,
+        Movement.Kind kind,
+        LocalDate day,
+        BigDecimal amount,
+        String currency,
+        @Nullable UUID contribution,
+        @Nullable UUID project,
+        UUID initiative,
+        @Nullable String contributor,
+        boolean cash,
+        String concept,
+        @Nullable String payee,
+        @Nullable String contractNumber,
+        @Nullable String invoiceNumber,
+        @Nullable String budgetLine,
+        @Nullable String purpose,
+        List<String> evidence,
+        Instant recordedAt,
+        boolean annulled) {
+
+    static LedgerEntryJson of(LedgerEntry it) {
+        return new LedgerEntryJson(
+                it.id(),
+                it.kind(),
+                it.day(),
+                it.amount(),
+                it.currency(),
+                it.contribution(),
+                it.project(),
+                it.initiative(),
+                it.contributor(),
+                it.cash(),
+                it.concept(),
+                it.payee(),
+                it.contractNumber(),
+                it.invoiceNumber(),
+                it.budgetLine(),
+                it.category(),
+                it.evidence(),
+                it.recordedAt(),
+                it.annulled());
+    }
+}

@@ -1,0 +1,95 @@
+package org.hito.finance.period;
+
+import java.time.Clock;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.audit.Trail;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
+import org.hito.command.Redirect;
+import org.hito.form.FieldError;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeLocks;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
+
+/** The director closes a year that has ended. From then on only the director changes its money, with reasons. */
+@CommandRoute(
+        name = "close-financial-year",
+        summary = "Close the money of a past year",
+        page = "/initiatives/{id}/closed-years",
+        operation = "closeFinancialYear",
+        status = HttpStatus.CREATED,
+        notice = "closed-year.closed",
+        errors = CommandRoute.Errors.ALL,
+        back = "/initiatives/{id}/funding")
+@Irreversible("confirm.close-financial-year")
+public class CloseYear implements InputCommand<Initiative, CloseYear.YearToClose, ClosedYear> {
+
+    public record YearToClose(@Nullable Integer year) {}
+
+    private static final int FIRST_YEAR = 1900;
+
+    private final ClosedYears years;
+    private final InitiativeAccess access;
+    private final InitiativeLocks locks;
+    private final CommunityCalendar calendar;
+    private final Trail trail;
+    private final CurrentActor currentActor;
+    private final Clock clock;
+
+    CloseYear(
+            ClosedYears years,
+            InitiativeAccess access,
+            InitiativeLocks locks,
+            CommunityCalendar calendar,
+            Trail trail,
+            CurrentActor currentActor,
+            Clock clock) {
+        this.years = years;
+        this.access = access;
+        this.locks = locks;
+        this.calendar = calendar;
+        this.trail = trail;
+        this.currentActor = currentActor;
+        this.clock = clock;
+    }
+
+    @Override
+    public Permission permission(Initiative initiative) {
+        return access.permission(initiative, TeamRole.DIRECTOR)
+                .and(initiative.status().work());
+    }
+
+    @Override
+    public ClosedYear execute(Initiative initiative, YearToClose input, InputCheck check) {
+        int year = Objects.requireNonNullElse(input.year(), 0);
+        if (year < FIRST_YEAR || year >= calendar.today().getYear()) {
+            check.add(new FieldError("year", "option", Map.of("kind", "past-year")));
+        }
+        check.validate();
+        locks.lock(initiative.id());
+        if (years.of(initiative.id()).stream().anyMatch(it -> it.year() == year)) {
+            throw StateMoved.slip("problem.year-already-closed", String.valueOf(year));
+        }
+        ClosedYear closed =
+                new ClosedYear(UUID.randomUUID(), initiative.id(), year, currentActor.person(), clock.instant());
+        years.add(closed);
+        trail.record(ClosedYearRecords.TYPE.entry(ClosedYearRecords.CLOSED, closed));
+        return closed;
+    }
+
+    @Override
+    public Redirect redirect(Initiative initiative, ClosedYear closed, Redirect standard) {
+        return standard.to(standard.path() + "?year=" + closed.year());
+    }
+}

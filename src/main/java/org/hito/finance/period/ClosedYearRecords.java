@@ -1,0 +1,52 @@
+package org.hito.finance.period;
+
+import java.util.List;
+import org.hito.annulment.Annulments;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.RetentionClass;
+import org.hito.audit.record.TrailedRows;
+import org.springframework.stereotype.Component;
+
+/** Declares closed years, and the audit entries about changes to them. */
+@Component
+class ClosedYearRecords implements RecordDeclaration {
+
+    static final String CLOSED = "actor.financial-year-closed";
+    static final String REOPENED = "actor.financial-year-reopened";
+    static final String CHANGED = "actor.closed-year-changed";
+
+    private static final String PAGE = "/initiatives/{id}/funding";
+
+    static final RecordType<ClosedYear> TYPE = RecordType.simple(
+                    "closed-year", "finance_closed_year", ClosedYear::initiative)
+            .readableBy(ReadRule.TEAM)
+            .shownWithin(PAGE, "initiative")
+            .notSearchable("It has no name; the funding page shows it")
+            .events(CLOSED)
+            .retainedAs(RetentionClass.MONEY)
+            .identifiedBy("closedYear", ClosedYear::id)
+            .audited("year", "year", ClosedYear::year)
+            .audited("recordedAt", "at", ClosedYear::at)
+            .recordedBy("person");
+
+    private final TrailedRows rows;
+
+    ClosedYearRecords(TrailedRows rows) {
+        this.rows = rows;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        String years = "SELECT id, initiative AS page FROM finance_closed_year";
+        return List.of(
+                TYPE,
+                RecordType.withoutTable("closed-year-change")
+                        .readableBy(ReadRule.TEAM)
+                        .events(REOPENED, CHANGED)
+                        .retainedAs(RetentionClass.MONEY)
+                        .comparedBy(() -> List.of(
+                                Annulments.comparison(rows, ClosedYears.TYPE, REOPENED, PAGE, "ofInitiative", years))));
+    }
+}

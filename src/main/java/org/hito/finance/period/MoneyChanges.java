@@ -1,0 +1,100 @@
+package org.hito.finance.period;
+
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.identity.People;
+import org.hito.initiative.Team;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.TaskForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Every entry, correction and annulment of money is announced here first. This protects closed years. */
+@Component
+public class MoneyChanges {
+
+    /** The optional field of the money forms that takes the reasons for changing a closed year. */
+    public static final String GROUNDS = "grounds";
+
+    private final ClosedYears years;
+    private final Team team;
+    private final Notices notices;
+    private final People people;
+    private final Trail trail;
+    private final ApplicationEventPublisher events;
+
+    MoneyChanges(
+            ClosedYears years,
+            Team team,
+            Notices notices,
+            People people,
+            Trail trail,
+            ApplicationEventPublisher events) {
+        this.years = years;
+        this.team = team;
+        this.notices = notices;
+        this.people = people;
+        this.trail = trail;
+        this.events = events;
+    }
+
+    /** Leaves the field for the reasons out of a form, unless the initiative has a closed year. */
+    public TaskForms.Handed adjust(TaskForms.Handed form, UUID initiative) {
+        return years.of(initiative).isEmpty() ? form.offering(form.schema().without(GROUNDS)) : form;
+    }
+
+    /**
+     * Refuses a change to a closed year, unless the director makes it and gives reasons.
+     *
+     * @param days the dates that the change affects, before and after it
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void announce(UUID initiative, @Nullable String grounds, LocalDate... days) {
+        for (ClosedYear closed : years.of(initiative)) {
+            if (Stream.of(days).anyMatch(it -> it.getYear() == closed.year())) {
+                changeClosed(closed, grounds);
+            }
+        }
+        events.publishEvent(new MoneyChanged(initiative, Collections.min(List.of(days))));
+    }
+
+    private void changeClosed(ClosedYear closed, @Nullable String grounds) {
+        String year = String.valueOf(closed.year());
+        if (!isDirector(closed.initiative())) {
+            throw new StateMoved("problem.year-closed", year);
+        }
+        if (grounds == null || grounds.isBlank()) {
+            throw StateMoved.slip("problem.year-closed-grounds", year);
+        }
+        trail.record(TrailEntry.of(AuditStream.initiative(closed.initiative()), ClosedYearRecords.CHANGED)
+                .with("year", closed.year())
+                .with("grounds", grounds.strip()));
+    }
+
+    /** Notifies the director when somebody else annuls or corrects money. */
+    public void notifyDirector(UUID initiative, boolean corrected, String title, String path) {
+        if (!isDirector(initiative)) {
+            notices.put(
+                    List.of(Notices.key("director", initiative)),
+                    corrected ? "finance.corrected" : "finance.annulled",
+                    Map.of("name", people.current().displayName(), "title", title, "path", path),
+                    initiative);
+        }
+    }
+
+    private boolean isDirector(UUID initiative) {
+        return team.holds(initiative, people.current().id(), TeamRole.DIRECTOR);
+    }
+}

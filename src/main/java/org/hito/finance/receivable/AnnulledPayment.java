@@ -1,0 +1,13 @@
+package org.hito.finance.receivable;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A payment that no longer counts.
+ *
+ * @param replacedBy the payment that corrects it, or null
+ */
+public record AnnulledPayment(UUID id, LocalDate day, BigDecimal amount, String grounds, @Nullable UUID replacedBy) {}

@@ -1,0 +1,160 @@
+package org.hito.finance.receivable;
+
+import java.util.Map;
+import java.util.UUID;
+import org.hito.annulment.Annulments;
+import org.hito.command.Target;
+import org.hito.finance.period.MoneyChanges;
+import org.hito.initiative.TeamAccess;
+import org.hito.organisation.register.Plain;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.platform.web.Amounts;
+import org.hito.platform.web.Moments;
+import org.hito.workflow.correction.Correctable;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Corrects and annuls payments. A correction annuls the payment and records the right one. */
+@Component
+class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment> {
+
+    record ChargePayment(Charge charge, Payment payment) {}
+
+    private final PaymentTable payments;
+    private final ChargeList charges;
+    private final RecordPayment recording;
+    private final Annulments annulments;
+    private final MoneyChanges changes;
+    private final ChargeTrail trail;
+    private final TeamAccess team;
+    private final ObjectProvider<TaskForms> forms;
+    private final Amounts amounts;
+    private final Moments moments;
+    private final MessageSource messages;
+
+    PaymentCorrections(
+            PaymentTable payments,
+            ChargeList charges,
+            RecordPayment recording,
+            Annulments annulments,
+            MoneyChanges changes,
+            ChargeTrail trail,
+            TeamAccess team,
+            ObjectProvider<TaskForms> forms,
+            Amounts amounts,
+            Moments moments,
+            MessageSource messages) {
+        this.payments = payments;
+        this.charges = charges;
+        this.recording = recording;
+        this.annulments = annulments;
+        this.changes = changes;
+        this.trail = trail;
+        this.team = team;
+        this.forms = forms;
+        this.amounts = amounts;
+        this.moments = moments;
+        this.messages = messages;
+    }
+
+    @Override
+    public String type() {
+        return Payment.TYPE;
+    }
+
+    @Override
+    public ChargePayment find(UUID id) {
+        Payment payment = payment(id);
+        return new ChargePayment(charges.get(payment.delivery()), payment);
+    }
+
+    @Override
+    public ChargePayment lock(UUID id) {
+        Payment payment = payment(id);
+        return new ChargePayment(charges.lock(Target.of(payment.delivery())), payment);
+    }
+
+    private Payment payment(UUID id) {
+        return payments.find(id).orElseThrow(() -> new NotFound(ChargeList.NOT_FOUND));
+    }
+
+    @Override
+    public UUID initiative(ChargePayment it) {
+        return it.charge().initiative();
+    }
+
+    @Override
+    public String title(ChargePayment it) {
+        Object[] arguments = {
+            amounts.of(it.payment().amount(), it.charge().currency()),
+            moments.day(it.payment().day()),
+            it.charge().firm()
+        };
+        return messages.getMessage("charge.payment.title", arguments, LocaleContextHolder.getLocale());
+    }
+
+    @Override
+    public String page(ChargePayment it) {
+        return charges.page(it.charge());
+    }
+
+    @Override
+    public Permission permission(ChargePayment it) {
+        return team.memberPermission(initiative(it));
+    }
+
+    @Override
+    public void annul(ChargePayment it, String grounds) {
+        changes.announce(initiative(it), grounds, it.payment().day());
+        annul(it, grounds, null);
+    }
+
+    @Override
+    public TaskForms.Handed form(ChargePayment it) {
+        Payment payment = it.payment();
+        ObjectNode data = JsonNodeFactory.instance
+                .objectNode()
+                .put("day", payment.day().toString())
+                .put("amount", Plain.number(payment.amount()));
+        payment.evidence().forEach(data.putArray("evidence")::add);
+        FormPrefill prefill = new FormPrefill(data, Map.of(), it.charge().currency());
+        TaskForms.Handed form = forms.getObject().blank("record-payment", prefill, payment.id());
+        return form.offering(form.schema().without(MoneyChanges.GROUNDS));
+    }
+
+    @Override
+    public UUID correct(ChargePayment it, FormInput input, String grounds) {
+        Payment before = it.payment();
+        RecordPaymentForm form =
+                input.validate(RecordPaymentForm.class, answers -> recording.wrong(it.charge(), answers));
+        if (form.amount().compareTo(before.amount()) == 0
+                && form.day().equals(before.day())
+                && form.evidence().equals(before.evidence())) {
+            throw StateMoved.slip("problem.record-unchanged");
+        }
+        changes.announce(initiative(it), grounds, before.day(), form.day());
+        UUID id = UUID.randomUUID();
+        annul(it, grounds, id);
+        Charge without = charges.get(it.charge().id());
+        if (form.amount().compareTo(without.left()) > 0) {
+            throw new BeyondDue(without);
+        }
+        recording.add(without, id, form, input.evidence());
+        return id;
+    }
+
+    private void annul(ChargePayment it, String grounds, @Nullable UUID replacedBy) {
+        annulments.add(type(), it.payment().id(), grounds, replacedBy, trail.annulled(it.charge(), it.payment()));
+        changes.notifyDirector(initiative(it), replacedBy != null, title(it), page(it));
+    }
+}

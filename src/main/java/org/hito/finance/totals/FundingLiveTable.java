@@ -1,0 +1,67 @@
+package org.hito.finance.totals;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.audit.record.LiveColumn.Lookup;
+import org.hito.audit.record.LiveColumn.Type;
+import org.hito.audit.record.LiveTable;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.springframework.stereotype.Component;
+
+/** Declares the live table with the cumulative totals of each initiative and currency. */
+@Component
+class FundingLiveTable implements RecordDeclaration {
+
+    private static final String SEPARATOR = ":";
+
+    private static final String ROWS =
+            """
+            (SELECT initiative, currency FROM contribution_now WHERE withdrawn_at IS NULL
+             UNION SELECT initiative, currency FROM resource_plan
+             UNION SELECT initiative, currency FROM finance_movement WHERE contribution IS NULL) it
+            """;
+
+    private final FundingPeriods periods;
+
+    FundingLiveTable(FundingPeriods periods) {
+        this.periods = periods;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        Lookup<CurrencyTotals> totals = this::totals;
+        LiveTable table = LiveTable.of("funding", ROWS, "/initiatives/{it.initiative}/funding")
+                .keyedByText("(it.initiative || '" + SEPARATOR + "' || it.currency)")
+                .initiative("it.initiative")
+                .text("currency", "it.currency")
+                .computed("needed", Type.DECIMAL, totals, CurrencyTotals::needed)
+                .computed("pledged", Type.DECIMAL, totals, it -> it.operating().promised())
+                .computed("received", Type.DECIMAL, totals, it -> it.operating().received())
+                .computed("spent", Type.DECIMAL, totals, it -> it.operating().spent())
+                .computed("gap", Type.DECIMAL, totals, CurrencyTotals::gap)
+                .computed("overdue", Type.DECIMAL, totals, CurrencyTotals::overdue)
+                .computed("projectFunds", Type.DECIMAL, totals, it -> it.projects()
+                        .promised())
+                .computed("projectSpent", Type.DECIMAL, totals, it -> it.projects()
+                        .spent());
+        return List.of(RecordType.withoutTable("funding-totals")
+                .readableBy(ReadRule.READERS)
+                .liveTable(table));
+    }
+
+    private Map<String, CurrencyTotals> totals(List<String> keys) {
+        Set<UUID> initiatives = keys.stream()
+                .map(it -> UUID.fromString(it.substring(0, it.indexOf(SEPARATOR))))
+                .collect(Collectors.toSet());
+        Map<String, CurrencyTotals> rows = new HashMap<>();
+        periods.of(initiatives, null)
+                .forEach((id, period) -> period.totals().forEach(it -> rows.put(id + SEPARATOR + it.currency(), it)));
+        return rows;
+    }
+}

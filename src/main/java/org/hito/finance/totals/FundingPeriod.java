@@ -1,0 +1,115 @@
+package org.hito.finance.totals;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.ResourcePlan;
+import org.hito.organisation.register.Plain;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The totals of an initiative in one calendar year, or in all years. The years add up to the whole, except for the need.
+ *
+ * @param year null for all years
+ * @param totals one per currency, starting with that of the need. The projects' {@code spent} includes their shared expenses
+ * @param years those that have a pledge or an entry
+ * @param planned whether the year's need is the budget of its approved plan, and not the annual budget of phase III
+ */
+public record FundingPeriod(
+        @Nullable Integer year,
+        List<CurrencyTotals> totals,
+        List<BudgetLineTotal> budgetLines,
+        SortedSet<Integer> years,
+        boolean planned) {
+
+    /** @param need for the period */
+    static FundingPeriod of(
+            @Nullable Integer year,
+            @Nullable ResourcePlan need,
+            boolean planned,
+            List<Contribution> pledges,
+            List<MovementSum> movements,
+            LocalDate today) {
+        Map<UUID, List<MovementSum>> receipts = movements.stream()
+                .filter(MovementSum::receipt)
+                .collect(Collectors.groupingBy(it -> Objects.requireNonNull(it.contribution())));
+        Totals totals = new Totals(year);
+        for (Contribution pledge : pledges) {
+            PledgeYears.of(pledge, receipts.getOrDefault(pledge.id(), List.of()))
+                    .forEach((due, amount) -> totals.add(
+                            due,
+                            pledge.currency(),
+                            pledge.project() != null,
+                            new Sum(amount, BigDecimal.ZERO, BigDecimal.ZERO)));
+            if (pledge.project() == null && pledge.late(today)) {
+                totals.addOverdue(pledge);
+            }
+        }
+        movements.forEach(it -> totals.add(it.year(), it.currency(), it.ofProject(), it.sum()));
+        return new FundingPeriod(
+                year,
+                totals.all(need),
+                BudgetLineTotal.of(movements.stream()
+                        .filter(it -> totals.covers(it.year()))
+                        .toList()),
+                totals.years,
+                planned);
+    }
+
+    /** Collects the amounts of the period. A currency of any year has totals, so that they do not come and go. */
+    private static final class Totals {
+
+        private final @Nullable Integer year;
+        private final SortedSet<Integer> years = new TreeSet<>();
+        private final SortedSet<String> currencies = new TreeSet<>();
+        private final Map<String, Sum> operating = new HashMap<>();
+        private final Map<String, Sum> projects = new HashMap<>();
+        private final Map<String, BigDecimal> overdue = new HashMap<>();
+
+        Totals(@Nullable Integer year) {
+            this.year = year;
+        }
+
+        boolean covers(int other) {
+            return year == null || year == other;
+        }
+
+        void add(int inYear, String currency, boolean ofProject, Sum sum) {
+            years.add(inYear);
+            currencies.add(currency);
+            if (covers(inYear)) {
+                (ofProject ? projects : operating).merge(currency, sum, Sum::plus);
+            }
+        }
+
+        void addOverdue(Contribution pledge) {
+            if (covers(pledge.expectedOn().getYear())) {
+                overdue.merge(pledge.currency(), pledge.outstanding(), BigDecimal::add);
+            }
+        }
+
+        List<CurrencyTotals> all(@Nullable ResourcePlan need) {
+            return Stream.concat(Stream.ofNullable(need).map(ResourcePlan::currency), currencies.stream())
+                    .distinct()
+                    .map(currency -> {
+                        Sum own = operating.getOrDefault(currency, Sum.ZERO);
+                        return new CurrencyTotals(
+                                currency,
+                                need != null && need.currency().equals(currency) ? Coverage.of(need, own) : null,
+                                own,
+                                Plain.number(overdue.getOrDefault(currency, BigDecimal.ZERO)),
+                                projects.getOrDefault(currency, Sum.ZERO));
+                    })
+                    .toList();
+        }
+    }
+}

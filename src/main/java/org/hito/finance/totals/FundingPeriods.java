@@ -1,0 +1,87 @@
+package org.hito.finance.totals;
+
+import java.math.BigDecimal;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.ResourcePlan;
+import org.hito.finance.ledger.Spendings;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.ReadOnce;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Sums the money of initiatives by calendar year, with a fixed number of queries. The caller checks who may read it. */
+@Component
+public class FundingPeriods {
+
+    private final FundingSummaries summaries;
+    private final ApprovedBudgets budgets;
+    private final JdbcClient jdbc;
+    private final CommunityCalendar calendar;
+
+    FundingPeriods(FundingSummaries summaries, ApprovedBudgets budgets, JdbcClient jdbc, CommunityCalendar calendar) {
+        this.summaries = summaries;
+        this.budgets = budgets;
+        this.jdbc = jdbc;
+        this.calendar = calendar;
+    }
+
+    /** @param year null for all years */
+    public FundingPeriod of(UUID initiative, @Nullable Integer year) {
+        return Objects.requireNonNull(of(List.of(initiative), year).get(initiative));
+    }
+
+    /** @param year null for all years */
+    public Map<UUID, FundingPeriod> of(Collection<UUID> initiatives, @Nullable Integer year) {
+        if (initiatives.isEmpty()) {
+            return Map.of();
+        }
+        Map<UUID, ResourcePlan> plans = summaries.plans(initiatives);
+        Map<UUID, List<Contribution>> pledges = summaries.contributions(initiatives);
+        Map<UUID, List<MovementSum>> movements = movements(initiatives);
+        Map<UUID, BigDecimal> approved = year == null ? Map.of() : budgets.of(initiatives, year);
+        return initiatives.stream()
+                .collect(Collectors.toMap(
+                        it -> it,
+                        it -> FundingPeriod.of(
+                                year,
+                                year == null ? plans.get(it) : annualNeed(approved.get(it), plans.get(it)),
+                                approved.containsKey(it),
+                                pledges.getOrDefault(it, List.of()),
+                                movements.getOrDefault(it, List.of()),
+                                calendar.today())));
+    }
+
+    private static @Nullable ResourcePlan annualNeed(@Nullable BigDecimal approved, @Nullable ResourcePlan plan) {
+        if (approved != null) {
+            return new ResourcePlan(approved, Spendings.CURRENCY, BigDecimal.ONE);
+        }
+        return plan == null ? null : new ResourcePlan(plan.yearlyBudget(), plan.currency(), BigDecimal.ONE);
+    }
+
+    private Map<UUID, List<MovementSum>> movements(Collection<UUID> initiatives) {
+        return ReadOnce.read(new Key(Set.copyOf(initiatives)), () -> jdbc
+                .sql(
+                        """
+                        SELECT initiative, contribution, project IS NOT NULL AS of_project, kind, extract(year FROM day)::int AS year,
+                          currency, budget_line, sum(amount) AS amount
+                        FROM finance_movement WHERE initiative = ANY (CAST((SELECT ?) AS uuid[]))
+                        GROUP BY 1, 2, 3, 4, 5, 6, 7 ORDER BY budget_line COLLATE "C"
+                        """)
+                .param(initiatives.toArray(UUID[]::new))
+                .query(Rows.of(MovementSum.class))
+                .list()
+                .stream()
+                .collect(Collectors.groupingBy(MovementSum::initiative)));
+    }
+
+    private record Key(Set<UUID> initiatives) {}
+}

@@ -1,0 +1,97 @@
+package org.hito.finance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+
+/** Pages ask before they store implausible money. The API stores it and warns. */
+@HitoTest
+class MoneyDoubtsTest {
+
+    @Autowired
+    ApplicationContext beans;
+
+    private MoneyScene money;
+
+    @BeforeEach
+    void anInitiative() {
+        money = new MoneyScene(beans);
+    }
+
+    @Test
+    void aPageStoresAReceiptAboveThePledgeOnlyAfterConfirmation() {
+        String pledge = money.pledge(80);
+        String path = "/contributions/" + pledge + "/receipts?concept=Giro&day=" + money.today;
+
+        String asked = money.send(200, path, "amount", 800, "_action", "complete");
+        Matcher question = Pattern.compile("name=\"_warned\" value=\"([^\"]*800 COP[^\"]*)\"")
+                .matcher(asked);
+
+        assertThat(question.find()).isTrue();
+        money.send(200, path, "amount", 8000, "_action", "anyway", "_warned", question.group(1));
+        assertThat(money.contribution(pledge).path("received").asLong()).isZero();
+        money.send(302, path, "amount", 800, "_action", "anyway", "_warned", question.group(1));
+        assertThat(money.contribution(pledge).path("received").asLong()).isEqualTo(800);
+    }
+
+    @Test
+    void theApiWarnsOfEachDoubt() {
+        String pledge = money.pledge(1000);
+        String path = "/api/contributions/" + pledge;
+        assertThat(codes(200, path + "/receipts", money.entryData(1000))).isEmpty();
+        assertThat(codes(200, path + "/receipts", money.entryData(1))).containsExactly("ABOVE_PLEDGE");
+        money.spend(pledge, 4, "payee", "Imprenta Sur S.A.S.", "invoiceNumber", "FE-12");
+        money.spend(pledge, 5);
+
+        assertThat(codes(
+                        200,
+                        path + "/spendings",
+                        money.entryData(5, "payee", "IMPRENTA SUR", "invoiceNumber", "fe 12")))
+                .containsExactly("DUPLICATE_INVOICE");
+        assertThat(codes(200, path + "/spendings", money.entryData(49, "payee", "Otra", "invoiceNumber", "FE-12")))
+                .isEmpty();
+        assertThat(codes(200, path + "/spendings", money.entryData(50))).containsExactly("UNUSUAL_AMOUNT");
+        assertThat(codes(201, "/api/contributions", money.pledgeData(1000, "due", money.today.plusYears(20))))
+                .containsExactly("DISTANT_DATE");
+        money.pledge(1000);
+        assertThat(codes(201, "/api/contributions", money.pledgeData(10_000))).containsExactly("UNUSUAL_AMOUNT");
+    }
+
+    @Test
+    void theExpenseFormOffersTheBalanceAfterSharedExpenses() {
+        String project = money.project();
+        String first = money.pledge(600, "project", project);
+        money.receive(first, 600);
+        money.receive(money.pledge(400, "project", project, "purpose", "Ferias"), 400);
+        money.spendShared(project, 500);
+
+        assertThat(money.contribution(first).path("balance").asLong()).isEqualTo(300);
+        assertThat(money.get("/api/forms/spend-contribution?about=" + first)
+                        .at("/data/amount")
+                        .asLong())
+                .isEqualTo(300);
+        assertThat(money.page("/initiatives/" + money.stage.initiative() + "/expenses/new"))
+                .contains("300 COP")
+                .doesNotContain("600 COP");
+        assertThat(codes(
+                        201,
+                        money.path() + "/expenses",
+                        money.entryData(301, "payee", "Imprenta", "source", "contribution:" + first)))
+                .containsExactly("ABOVE_BALANCE");
+        assertThat(codes(201, "/api/projects/" + project + "/spendings", money.sharedData(200)))
+                .containsExactly("ABOVE_PROJECT_CASH");
+        money.submit(409, "/api/contributions/" + first + "/spendings", money.entryData(300));
+    }
+
+    private List<String> codes(int status, String path, Map<String, Object> data) {
+        return money.submit(status, path, data).path("warnings").findValuesAsString("code");
+    }
+}

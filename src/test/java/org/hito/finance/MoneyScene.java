@@ -1,0 +1,245 @@
+package org.hito.finance;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Difference;
+import org.hito.audit.RecordCheck;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.platform.CommunityCalendar;
+import org.hito.project.register.Budget;
+import org.hito.project.register.ExpectedResult;
+import org.hito.project.register.Gate;
+import org.hito.project.register.GateOutcome;
+import org.hito.project.register.Idea;
+import org.hito.project.register.Intervention;
+import org.hito.project.register.ProjectKind;
+import org.hito.project.register.Projects;
+import org.hito.project.register.Proposal;
+import org.hito.testing.Answer;
+import org.hito.testing.Api;
+import org.hito.testing.As;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import tools.jackson.databind.JsonNode;
+
+/** An initiative whose money a test enters through the REST API, as its director. */
+public final class MoneyScene {
+
+    public static final String GROUNDS = "Error de digitación.";
+
+    /** What the first gate of each project has released. */
+    public static final long RELEASED = 50_000_000;
+
+    private static final Set<String> MONEY =
+            Set.of("contribution", "receipt", "expense", "spending", "annulment", "charge", "payment", "closed-year");
+
+    public final Api api;
+    public final Stage stage;
+    public final LocalDate today;
+
+    private final CreationScene scene;
+    private final ApplicationContext beans;
+
+    public MoneyScene(ApplicationContext beans) {
+        this.beans = beans;
+        this.scene = beans.getBean(CreationScene.class);
+        this.api = new Api(beans.getBean(MockMvc.class), beans.getBean(As.class));
+        this.stage = scene.registered();
+        this.today = beans.getBean(CommunityCalendar.class).today();
+    }
+
+    public String path() {
+        return "/api/initiatives/" + stage.initiative();
+    }
+
+    public UUID member(String role) {
+        return scene.member(stage, role);
+    }
+
+    /** A project whose first gate released {@link #RELEASED} three years ago. */
+    public String project() {
+        Projects projects = beans.getBean(Projects.class);
+        Instant released = beans.getBean(CommunityCalendar.class).startOf(today.minusYears(3));
+        Proposal proposal = new Proposal(
+                stage.initiative(),
+                null,
+                new Idea("Marca", ProjectKind.TRADE, "s", "t", Intervention.ONE_TO_ONE, "b"),
+                List.of(ExpectedResult.promised("r", "i", BigDecimal.ZERO, BigDecimal.ONE)),
+                Budget.estimated(BigDecimal.valueOf(RELEASED), BigDecimal.ONE, BigDecimal.TEN, BigDecimal.ONE));
+        return scene.as(
+                stage.director(),
+                () -> scene.inTransaction(() -> {
+                    UUID id = projects.add(proposal, stage.director()).id();
+                    projects.change(id, it -> {
+                        it.decide(GateOutcome.GO, null, true, released);
+                        return it;
+                    });
+                    return projects.enter(id, Gate.G1, Gate.G0).id().toString();
+                }));
+    }
+
+    /** Sets columns of a project directly, such as {@code status = 'KILLED'}. */
+    public void setProject(String project, String assignments) {
+        beans.getBean(JdbcClient.class)
+                .sql("UPDATE project SET " + assignments + " WHERE id = ?::uuid")
+                .param(project)
+                .update();
+    }
+
+    /** A new organisation, with its {@code id} and {@code name}. */
+    public JsonNode organisation(String kind) {
+        return submit(201, "/api/actors", Map.of("name", "Fondo " + UUID.randomUUID(), "kind", kind));
+    }
+
+    /** The answers for a pledge of cash in pesos to the initiative, made three years ago and due in a month. {@code changes} holds keys and values. */
+    public Map<String, Object> pledgeData(long amount, Object... changes) {
+        Map<String, Object> data = new HashMap<>(Map.of(
+                "initiative",
+                stage.initiative(),
+                "project",
+                "INITIATIVE",
+                "contributor",
+                "Alcaldía " + stage.initiative(),
+                "source",
+                "LOCAL",
+                "form",
+                "CASH",
+                "amount",
+                amount,
+                "currency",
+                "COP",
+                "due",
+                today.plusMonths(1),
+                "pledgedOn",
+                today.minusYears(3),
+                "purpose",
+                "Estudios"));
+        return with(data, changes);
+    }
+
+    public String pledge(long amount, Object... changes) {
+        return submit(201, "/api/contributions", pledgeData(amount, changes))
+                .path("id")
+                .asString();
+    }
+
+    /** The answers for a receipt or a direct expense of today. */
+    public Map<String, Object> entryData(long amount, Object... changes) {
+        return with(new HashMap<>(Map.of("day", today, "amount", amount, "concept", "Giro")), changes);
+    }
+
+    /** Returns the id of the entry. */
+    public String receive(String pledge, long amount, Object... changes) {
+        return move(pledge, "receipts", entryData(amount, changes));
+    }
+
+    public String spend(String pledge, long amount, Object... changes) {
+        return move(pledge, "spendings", entryData(amount, changes));
+    }
+
+    private String move(String pledge, String kind, Map<String, Object> data) {
+        List<String> before = contribution(pledge).path("movements").findValuesAsString("id");
+        return submit(200, "/api/contributions/" + pledge + "/" + kind, data)
+                .path("movements")
+                .findValuesAsString("id")
+                .stream()
+                .filter(it -> !before.contains(it))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    public Map<String, Object> sharedData(long amount, Object... changes) {
+        return with(
+                new HashMap<>(Map.of(
+                        "spentOn",
+                        today,
+                        "amount",
+                        amount,
+                        "concept",
+                        "Feria",
+                        "payee",
+                        "Imprenta",
+                        "purpose",
+                        "EVENTS")),
+                changes);
+    }
+
+    /** Records a shared expense, and returns its id. */
+    public String spendShared(String project, long amount, Object... changes) {
+        return submit(201, "/api/projects/" + project + "/spendings", sharedData(amount, changes))
+                .path("id")
+                .asString();
+    }
+
+    public JsonNode correct(int status, String type, String id, Object... changes) {
+        Map<String, Object> body = Map.of("data", with(new HashMap<>(), changes), "grounds", GROUNDS);
+        return post(status, "/api/records/" + type + "/" + id + "/correct", body);
+    }
+
+    public JsonNode annul(int status, String type, String id) {
+        return post(status, "/api/records/" + type + "/" + id + "/annul", Map.of("grounds", GROUNDS));
+    }
+
+    public JsonNode writeOff(int status, String pledge, long amount) {
+        return post(
+                status, "/api/contributions/" + pledge + "/write-off", Map.of("amount", amount, "grounds", GROUNDS));
+    }
+
+    public JsonNode reschedule(int status, String pledge, LocalDate due) {
+        return post(status, "/api/contributions/" + pledge + "/reschedule", Map.of("due", due, "grounds", GROUNDS));
+    }
+
+    public JsonNode contribution(String id) {
+        return get("/api/contributions/" + id);
+    }
+
+    public JsonNode submit(int status, String path, Map<String, Object> data) {
+        return post(status, path, Map.of("data", data));
+    }
+
+    public JsonNode post(int status, String path, Object body) {
+        return api.call(status, stage.director(), "POST " + path, body);
+    }
+
+    public JsonNode get(String path) {
+        return api.get(stage.director(), path);
+    }
+
+    public String page(String path) {
+        return api.page(stage.director(), path);
+    }
+
+    /** Posts a page's form, whose fields are given as names and values, and returns the response. */
+    public String send(int status, String path, Object... fields) {
+        MockHttpServletRequestBuilder request = MockMvcRequestBuilders.post(path)
+                .with(api.as().visitor(stage.director()))
+                .accept("text/html");
+        for (int i = 0; i < fields.length; i += 2) {
+            request.param(fields[i].toString(), fields[i + 1].toString());
+        }
+        return Answer.of(api.mvc(), status, request);
+    }
+
+    /** The money records of the initiative that differ from the audit log. */
+    public List<Difference> differences() {
+        return beans.getBean(RecordCheck.class).in(Set.of(AuditStream.initiative(stage.initiative())), MONEY);
+    }
+
+    private static Map<String, Object> with(Map<String, Object> data, Object... changes) {
+        for (int i = 0; i < changes.length; i += 2) {
+            data.put((String) changes[i], changes[i + 1]);
+        }
+        return data;
+    }
+}

@@ -1,0 +1,314 @@
+package org.hito.finance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.Row;
+import org.hito.finance.LedgerOracle.Entry;
+import org.hito.finance.LedgerOracle.Pledge;
+import org.hito.journey.DownloadedText;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.Depth;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * Enters a seeded history twice, in different orders and once with mistakes that are corrected or annulled. Every page, file and table
+ * must then show the figures of {@link LedgerOracle}.
+ */
+@HitoTest
+class RandomLedgersTest {
+
+    @Autowired
+    ApplicationContext beans;
+
+    private MoneyScene money;
+    private LedgerOracle oracle;
+    private List<String> projects;
+    private List<JsonNode> funders;
+    private final Map<Pledge, String> ids = new HashMap<>();
+
+    static IntStream seeds() {
+        return IntStream.rangeClosed(1, Depth.of(2, 20));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void everyPlaceAgreesWithTheOracleInAnyOrder(int seed) throws IOException {
+        for (boolean mistakes : List.of(false, true)) {
+            money = new MoneyScene(beans);
+            oracle = new LedgerOracle(new Random(seed), money.today);
+            play(new Random(seed * 31L + (mistakes ? 1 : 0)), mistakes);
+
+            assertTotals();
+            assertContributions();
+            assertLedger();
+            assertStatements();
+            assertThat(money.differences()).isEmpty();
+        }
+    }
+
+    private void play(Random random, boolean mistakes) {
+        projects = Stream.generate(money::project).limit(LedgerOracle.PROJECTS).toList();
+        funders = Stream.generate(() -> money.organisation("ACADEMIA"))
+                .limit(LedgerOracle.FUNDERS)
+                .toList();
+        List<Runnable> corrections = new ArrayList<>();
+        for (Pledge pledge : shuffled(oracle.pledges, random)) {
+            boolean wrong = mistakes && random.nextInt(3) == 0;
+            String id = enter(pledge, wrong ? pledge.amount() * 10 : pledge.amount());
+            ids.put(pledge, id);
+            if (wrong) {
+                String twice = enter(pledge, pledge.amount());
+                corrections.add(() -> money.annul(200, "contribution", twice));
+                corrections.add(() -> money.correct(200, "contribution", id, "amount", pledge.amount()));
+            }
+            if (pledge.rescheduled() != null) {
+                money.reschedule(200, id, pledge.rescheduled());
+            }
+            if (pledge.writtenOff() > 0) {
+                money.writeOff(200, id, pledge.writtenOff());
+            }
+        }
+        Deque<Entry> waiting = new ArrayDeque<>(shuffled(oracle.entries, random));
+        Map<Pledge, Long> unspent = new HashMap<>();
+        while (!waiting.isEmpty()) {
+            Entry entry = waiting.remove();
+            long left = unspent.getOrDefault(entry.pledge(), 0L) + (entry.receipt() ? entry.amount() : -entry.amount());
+            if (entry.pledge() != null && left < 0) {
+                waiting.add(entry);
+            } else {
+                unspent.put(entry.pledge(), left);
+                enter(entry, mistakes ? random.nextInt(4) : 0, corrections);
+            }
+        }
+        money.setProject(projects.get(LedgerOracle.ENDED), "status = 'CLOSED', ended_at = now() - interval '1 day'");
+        shuffled(corrections, random).forEach(Runnable::run);
+    }
+
+    private String enter(Pledge pledge, long amount) {
+        return money.pledge(
+                amount,
+                "project",
+                pledge.project() < 0 ? "INITIATIVE" : projects.get(pledge.project()),
+                "contributor",
+                funders.get(pledge.funder()).path("name").asString(),
+                "purpose",
+                pledge.purpose(),
+                "currency",
+                pledge.currency(),
+                "due",
+                pledge.due());
+    }
+
+    /** Mistake 1 is a wrong amount and day, and mistake 2 a second entry. Neither breaks a limit until it is put right. */
+    private void enter(Entry entry, int mistake, List<Runnable> corrections) {
+        if (mistake == 1) {
+            String id = enter(entry, money.today, entry.receipt() ? entry.amount() * 10 : entry.amount() / 2);
+            corrections.add(() -> money.correct(200, "movement", id, "amount", entry.amount(), "day", entry.day()));
+            return;
+        }
+        enter(entry, entry.day(), entry.amount());
+        if (mistake == 2 && (entry.receipt() || entry.pledge() == null)) {
+            String id = enter(entry, entry.day(), entry.amount());
+            corrections.add(() -> money.annul(200, "movement", id));
+        }
+    }
+
+    private String enter(Entry entry, LocalDate day, long amount) {
+        if (entry.pledge() == null) {
+            return money.spendShared(projects.get(entry.project()), amount, "spentOn", day, "budgetLine", "Ferias");
+        }
+        String pledge = ids.get(entry.pledge());
+        return entry.receipt() ? money.receive(pledge, amount, "day", day) : money.spend(pledge, amount, "day", day);
+    }
+
+    private void assertTotals() {
+        String page = "/initiatives/" + money.stage.initiative() + "/funding";
+        int current = money.today.getYear();
+        for (Integer year : Arrays.asList(null, current - 2, current - 1, current, current + 1)) {
+            String query = year == null ? "" : "?year=" + year;
+            String html = money.page(page + (year == null ? "?year=all" : year == current ? "" : query));
+            assertThat(money.get(money.path() + "/status" + query).path("money"))
+                    .isNotEmpty()
+                    .allSatisfy(it -> {
+                        String currency = it.path("currency").asString();
+                        assertFields(it, oracle.money(currency, year));
+                        assertShown(html, currency, oracle.money(currency, year));
+                    });
+            JsonNode lines =
+                    money.get(money.path() + "/funding/budget-lines" + query).path("items");
+            assertThat(sum(lines, "projects") + sum(lines, "operations"))
+                    .isEqualTo(oracle.sum(
+                            it -> !it.receipt() && (year == null || it.day().getYear() == year)));
+        }
+        assertThat(table("funding")).isNotEmpty().allSatisfy(row -> {
+            String currency = row.path("currency").asString();
+            assertFields(row, oracle.money(currency, null));
+            assertThat(row.path("projectSpent").asLong())
+                    .isEqualTo(oracle.sum(it ->
+                            !it.receipt() && it.project() >= 0 && it.currency().equals(currency)));
+        });
+        assertThat(sum(table("projects"), "spent"))
+                .isEqualTo(oracle.sum(it ->
+                        !it.receipt() && it.project() >= 0 && it.currency().equals("COP")));
+    }
+
+    private void assertContributions() {
+        JsonNode rows = table("contributions");
+        assertThat(rows).hasSameSizeAs(oracle.pledges);
+        for (Pledge pledge : oracle.pledges) {
+            String id = ids.get(pledge);
+            assertFields(money.contribution(id), figures(pledge));
+            assertFields(withId(rows, id), figures(pledge));
+            assertThat(money.page("/contributions/" + id))
+                    .contains("data-money=\"balance\">" + written(oracle.balance(pledge)) + " ")
+                    .contains("data-money=\"outstanding\">" + written(oracle.outstanding(pledge)) + " ");
+        }
+        assertThat(sum(rows, "pledged"))
+                .isEqualTo(sum(table("funding"), "pledged") + sum(table("funding"), "projectFunds"));
+    }
+
+    private void assertLedger() throws IOException {
+        List<String> expected = oracle.entries.stream()
+                .map(it -> (it.receipt() ? "RECEIVED " : "SPENT ") + it.day() + " " + it.amount())
+                .toList();
+        JsonNode listed = money.get(money.path() + "/movements?limit=200").path("items");
+        assertThat(lines(listed, "day")).containsExactlyInAnyOrderElementsOf(expected);
+        assertThat(lines(table("movements"), "date")).containsExactlyInAnyOrderElementsOf(expected);
+        assertThat(sum(table("receipts"), "amount")).isEqualTo(oracle.sum(Entry::receipt));
+        assertThat(sum(table("expenses"), "amount")).isEqualTo(oracle.sum(it -> !it.receipt()));
+        String page = "/initiatives/" + money.stage.initiative() + "/movements";
+        long spent = oracle.sum(
+                it -> !it.receipt() && it.project() >= 0 && it.currency().equals("COP"));
+        assertThat(money.page(page)).contains("data-total=\"PROJECTS spent COP\">" + written(spent) + " COP");
+        List<Row> rows = sheet(page + "?export=xlsx", 0);
+        assertThat(rows).hasSize(expected.size() + 1);
+        assertThat(rows.stream()
+                        .skip(1)
+                        .mapToLong(it ->
+                                it.getCellAsNumber(7).orElse(BigDecimal.ZERO).longValue())
+                        .sum())
+                .isEqualTo(oracle.sum(Entry::receipt));
+    }
+
+    private void assertStatements() throws IOException {
+        for (Pledge pledge : oracle.pledges) {
+            assertFields(
+                    withId(money.get(statement(pledge.funder())).path("contributions"), ids.get(pledge)),
+                    figures(pledge));
+        }
+        List<Pledge> own = oracle.pledges.stream()
+                .filter(it -> it.funder() == 0 && it.currency().equals("COP"))
+                .toList();
+        long balance = own.stream().mapToLong(oracle::balance).sum();
+        long outstanding = own.stream().mapToLong(oracle::outstanding).sum();
+        assertThat(DownloadedText.of(download(statement(0) + ".pdf"))).contains(written(balance), written(outstanding));
+        Row cash = sheet(statement(0) + ".xlsx", 1).get(1);
+        assertThat(cash.getCell(2).asNumber().longValue()).isEqualTo(outstanding);
+        assertThat(cash.getCell(7).asNumber().longValue()).isEqualTo(balance);
+    }
+
+    private Map<String, Long> figures(Pledge pledge) {
+        return Map.of(
+                "received", oracle.received(pledge),
+                "spent", oracle.spent(pledge),
+                "writtenOff", pledge.writtenOff(),
+                "outstanding", oracle.outstanding(pledge),
+                "balance", oracle.balance(pledge));
+    }
+
+    private static void assertFields(JsonNode actual, Map<String, Long> expected) {
+        expected.forEach((field, value) -> assertThat(actual.required(field).decimalValue())
+                .as("%s of %s", field, actual)
+                .isEqualByComparingTo(BigDecimal.valueOf(value)));
+    }
+
+    /** A page may leave out a figure that is zero. */
+    private static void assertShown(String html, String currency, Map<String, Long> expected) {
+        String block = html.split("data-currency=\"" + currency + "\"", 2)[1].split("data-currency=", 2)[0];
+        expected.forEach((field, value) -> {
+            Matcher shown =
+                    Pattern.compile("data-money=\"" + field + "\"[^>]*>([^<]*)").matcher(block);
+            assertThat(shown.find() ? shown.group(1) : "0").as(field).isEqualTo(written(value));
+        });
+    }
+
+    private String statement(int funder) {
+        return "/api/actors/" + funders.get(funder).path("id").asString() + "/statement";
+    }
+
+    private JsonNode table(String name) {
+        return money.get("/api/tables/" + name + ".json?initiative=" + money.stage.initiative())
+                .path("items");
+    }
+
+    private List<Row> sheet(String path, int index) throws IOException {
+        try (ReadableWorkbook workbook = new ReadableWorkbook(new ByteArrayInputStream(download(path)))) {
+            return workbook.getSheet(index).orElseThrow().read();
+        }
+    }
+
+    private byte[] download(String path) {
+        As as = money.api.as();
+        UUID director = money.stage.director();
+        return Answer.bytes(
+                money.api.mvc(),
+                200,
+                MockMvcRequestBuilders.get(path)
+                        .with(path.startsWith("/api") ? as.person(director) : as.visitor(director)));
+    }
+
+    private static JsonNode withId(JsonNode rows, String id) {
+        return rows.valueStream()
+                .filter(it -> it.path("id").asString().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static List<String> lines(JsonNode rows, String day) {
+        return rows.valueStream()
+                .map(it -> it.path("kind").asString() + " " + it.path(day).asString() + " "
+                        + it.path("amount").asLong())
+                .toList();
+    }
+
+    private static long sum(JsonNode rows, String field) {
+        return rows.valueStream().mapToLong(it -> it.required(field).asLong()).sum();
+    }
+
+    private static String written(long amount) {
+        return String.format(Locale.ROOT, "%,d", amount).replace(',', '.');
+    }
+
+    private static <T> List<T> shuffled(List<T> items, Random random) {
+        List<T> copy = new ArrayList<>(items);
+        Collections.shuffle(copy, random);
+        return copy;
+    }
+}
