@@ -11,9 +11,43 @@ document.addEventListener("focusout", (event) => {
   const digits = field && plain(field.value);
   if (digits) {
     const [whole, cents] = digits.split(decimal);
-    field.value = whole.replace(/\B(?=(\d{3})+$)/g, thousands) + (Number(cents) ? decimal + cents.padEnd(2, "0") : "");
+    field.value = grouped(whole) + (Number(cents) ? decimal + cents.padEnd(2, "0") : "");
   }
 });
+
+// The words describe the field and are no live region, so a screen reader does not announce every digit.
+// Other scripts fill several fields at once, and the browser restores them when the user comes back to a page.
+for (const type of ["input", "change", "hito:rows", "pageshow"]) {
+  window.addEventListener(type, () => document.querySelectorAll("input[data-amount]").forEach(showWords));
+}
+
+function showWords(field) {
+  const words = document.getElementById(`${field.id}-words`);
+  const text = words && inWords(field.value, words.dataset.scales);
+  if (words && words.textContent !== text) {
+    words.textContent = text;
+  }
+}
+
+/** Mirrors AmountWords on the server. Either sign may separate thousands, and one or two digits after it are cents. */
+function inWords(text, scales) {
+  const typed = /^(\d+|[1-9]\d{0,2}(?:[.,'’]\d{3})+)(?:[.,]\d{0,2})?$/.exec(text.replace(/[\s$€]/g, ""));
+  const digits = typed ? typed[1].replace(/\D/g, "").replace(/^0+/, "") : "";
+  if (Number(digits) < 10000) {
+    return "";
+  }
+  const [zeros, singular, plural] = scales
+    .split(",")
+    .map((scale) => scale.split(":"))
+    .findLast((scale) => digits.length > Number(scale[0]));
+  const fraction = digits.slice(-zeros).slice(0, 2).replace(/0+$/, "");
+  const count = grouped(digits.slice(0, -zeros)) + (fraction ? decimal + fraction : "");
+  return `${count} ${count === "1" ? singular : plural}`;
+}
+
+function grouped(digits) {
+  return digits.replace(/\B(?=(\d{3})+$)/g, thousands);
+}
 
 function amount(field) {
   return field.matches?.("input[data-amount]") ? field : null;
@@ -34,8 +68,8 @@ function bare(field) {
 
 /** Digits and the decimal sign of the language, or nothing for what is written otherwise. */
 function plain(text) {
-  const grouped = new RegExp(`^\\d{1,3}(\\${thousands}\\d{3})+(\\${decimal}\\d{1,2})?$`);
+  const separated = new RegExp(`^\\d{1,3}(\\${thousands}\\d{3})+(\\${decimal}\\d{1,2})?$`);
   const bare = new RegExp(`^\\d+(\\${decimal}\\d{1,2})?$`);
   const written = text.trim();
-  return grouped.test(written) ? written.replaceAll(thousands, "") : bare.test(written) ? written : null;
+  return separated.test(written) ? written.replaceAll(thousands, "") : bare.test(written) ? written : null;
 }

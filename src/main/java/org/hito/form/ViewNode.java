@@ -2,11 +2,14 @@ package org.hito.form;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.form.typed.TypedAmount;
 import org.hito.form.typed.TypedText;
+import org.hito.platform.web.AmountWords;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -266,16 +269,24 @@ public record ViewNode(
         return field.money();
     }
 
+    /** The amount of a money field in words; empty if it is small or is no amount. See {@link AmountWords#of}. */
+    public String inWords(String scales, Locale locale) {
+        return TypedAmount.read(value, decimals(), unit())
+                .map(it -> AmountWords.of(it, scales, locale))
+                .orElse("");
+    }
+
     /** The currency or unit that stands beside a number; empty where it is chosen, or there is none. */
     public String unit() {
         return field.currency().orElse(field.properties().getOrDefault(FormField.UNIT, ""));
     }
 
-    /** Ids of hint, unit and error for {@code aria-describedby}; empty if there are none. */
+    /** Ids of hint, unit, amount in words and error for {@code aria-describedby}; empty if there are none. */
     public String describedBy() {
         return Stream.of(
                         help().isEmpty() ? "" : id + "-hint",
                         unit().isEmpty() ? "" : id + "-unit",
+                        money() ? id + "-words" : "",
                         failed() ? id + "-error" : "")
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(" "));

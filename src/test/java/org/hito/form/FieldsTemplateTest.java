@@ -2,13 +2,19 @@ package org.hito.form;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.platform.web.AmountWords;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The page of a form works without script, escapes what was typed, and ties hints and errors to their fields. */
@@ -66,6 +72,42 @@ class FieldsTemplateTest {
                 .contains("value=\"doce\"")
                 .contains("Ana &lt;i&gt;")
                 .doesNotContain("<script");
+    }
+
+    @Test
+    void aLargeAmountIsDescribedInWordsWithoutBeingAnnounced() {
+        FormSchema money =
+                TestForms.form("{'type':'number','key':'amount','label':'Monto','properties':{'currency':'COP'}}");
+        String html = Page.fields(money, "{'amount':4500000}", List.of());
+
+        assertThat(tag("id=\"f-amount\"", html)).contains("aria-describedby=\"f-amount-unit f-amount-words\"");
+        assertThat(html).contains(">4,5 millones</span>").doesNotContain("aria-live");
+        for (String data : List.of("{}", "{'amount':'mucho'}", "{'amount':900}")) {
+            assertThat(Page.fields(money, data, List.of())).containsPattern("id=\"f-amount-words\"[^>]*></span>");
+        }
+        assertThat(blank()).doesNotContain("hf-amount-words");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    -45000000     | ''             | ''
+                    9999          | ''             | ''
+                    800000        | 800 mil        | 800 thousand
+                    999999.99     | 999,99 mil     | 999.99 thousand
+                    1000000       | 1 millón       | 1 million
+                    4500000       | 4,5 millones   | 4.5 million
+                    45000000      | 45 millones    | 45 million
+                    1500000000    | 1.500 millones | 1.5 billion
+                    2000000000000 | 2 billones     | 2 trillion
+                    """)
+    void eachLanguageHasItsOwnScales(BigDecimal amount, String spanish, String english) {
+        Map.of(TestForms.SPANISH, spanish, Locale.ENGLISH, english).forEach((locale, expected) -> {
+            String scales = TestForms.messages().getMessage("form.amount.scales", null, locale);
+            assertThat(AmountWords.of(amount, scales, locale)).isEqualTo(expected);
+        });
     }
 
     @Test

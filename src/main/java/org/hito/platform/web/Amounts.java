@@ -30,6 +30,11 @@ public class Amounts {
                 : written(amount.divide(MILLION, 1, RoundingMode.HALF_UP), 0) + " M";
     }
 
+    /** See {@link AmountWords#of}. */
+    public String inWords(BigDecimal amount, String scales) {
+        return AmountWords.of(amount, scales, LocaleContextHolder.getLocale());
+    }
+
     private static String written(BigDecimal number, int decimals) {
         NumberFormat format = NumberFormat.getNumberInstance(LocaleContextHolder.getLocale());
         format.setMinimumFractionDigits(decimals);
