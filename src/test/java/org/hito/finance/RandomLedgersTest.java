@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
@@ -43,6 +44,10 @@ import tools.jackson.databind.JsonNode;
  */
 @HitoTest
 class RandomLedgersTest {
+
+    /** In the order of the report's columns. */
+    private static final List<String> REPORTED =
+            List.of("needed", "pledged", "received", "spent", "gap", "overdue", "projectFunds");
 
     @Autowired
     ApplicationContext beans;
@@ -148,7 +153,8 @@ class RandomLedgersTest {
         return entry.receipt() ? money.receive(pledge, amount, "day", day) : money.spend(pledge, amount, "day", day);
     }
 
-    private void assertTotals() {
+    private void assertTotals() throws IOException {
+        assertOverviewAndReport();
         String page = "/initiatives/" + money.stage.initiative() + "/funding";
         int current = money.today.getYear();
         for (Integer year : Arrays.asList(null, current - 2, current - 1, current, current + 1)) {
@@ -177,6 +183,56 @@ class RandomLedgersTest {
         assertThat(sum(table("projects"), "spent"))
                 .isEqualTo(oracle.sum(it ->
                         !it.receipt() && it.project() >= 0 && it.currency().equals("COP")));
+    }
+
+    /** The director reads only this initiative, so the report's totals are its own. */
+    private void assertOverviewAndReport() throws IOException {
+        int current = money.today.getYear();
+        String overview = money.page("/initiatives/" + money.stage.initiative());
+        String[] reports = money.page("/reports").split("data-period=\"all\"", 2);
+        String pdf = DownloadedText.of(download("/api/portfolio/report")).replaceAll("\\s+", " ");
+        byte[] workbook = download("/api/portfolio/report?format=xlsx");
+        assertThat(overview).contains("Recursos de operación de " + current);
+        for (String currency : oracle.pledges.stream().map(Pledge::currency).distinct().toList()) {
+            Map<String, Long> year = oracle.money(currency, current);
+            Map<String, Long> all = oracle.money(currency, null);
+            assertShown(overview, currency, year);
+            assertShown(reports[0], currency, year);
+            assertShown(reports[1], currency, all);
+            assertThat(pdf).containsSubsequence(
+                    "Recursos de " + current, printed(currency, year), "Recursos de todos los años", printed(currency, all));
+            assertCells(sheet(workbook, 3), 1, currency, all, "Todos los años");
+            assertCells(sheet(workbook, 10), 0, currency, all, "Todos los años");
+            assertCells(sheet(workbook, 13), 1, currency, year, String.valueOf(current));
+            assertCells(sheet(workbook, 14), 0, currency, year, String.valueOf(current));
+        }
+        assertThat(sheet(workbook, 15).stream()
+                        .skip(1)
+                        .mapToLong(it -> it.getCell(3).asNumber().add(it.getCell(4).asNumber()).longValue())
+                        .sum())
+                .isEqualTo(oracle.sum(it -> !it.receipt() && it.day().getYear() == current));
+        long shared = oracle.sum(it -> it.pledge() == null && it.day().getYear() == current);
+        if (shared > 0) {
+            assertThat(reports[0]).containsSubsequence("Ferias", written(shared) + " COP");
+            assertThat(pdf).contains("Ferias COP 0 " + written(shared));
+        }
+    }
+
+    private static String printed(String currency, Map<String, Long> figures) {
+        return REPORTED.stream()
+                .filter(figures::containsKey)
+                .map(it -> written(figures.get(it)))
+                .collect(Collectors.joining(" ", currency + " ", " "));
+    }
+
+    /** @param first the column of the currency */
+    private static void assertCells(List<Row> rows, int first, String currency, Map<String, Long> figures, String year) {
+        assertThat(rows).filteredOn(it -> it.getCellText(first).equals(currency)).singleElement().satisfies(row -> {
+            figures.forEach((field, value) -> assertThat(row.getCell(first + 1 + REPORTED.indexOf(field)).asNumber())
+                    .as(field)
+                    .isEqualByComparingTo(BigDecimal.valueOf(value)));
+            assertThat(row.getCellText(first + 1 + REPORTED.size())).isEqualTo(year);
+        });
     }
 
     private void assertContributions() {
@@ -269,7 +325,11 @@ class RandomLedgersTest {
     }
 
     private List<Row> sheet(String path, int index) throws IOException {
-        try (ReadableWorkbook workbook = new ReadableWorkbook(new ByteArrayInputStream(download(path)))) {
+        return sheet(download(path), index);
+    }
+
+    private static List<Row> sheet(byte[] file, int index) throws IOException {
+        try (ReadableWorkbook workbook = new ReadableWorkbook(new ByteArrayInputStream(file))) {
             return workbook.getSheet(index).orElseThrow().read();
         }
     }

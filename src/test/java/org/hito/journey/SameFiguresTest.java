@@ -17,10 +17,12 @@ import org.dhatim.fastexcel.reader.Cell;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.hito.dashboard.status.Level;
+import org.hito.platform.CommunityCalendar;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -49,6 +51,9 @@ class SameFiguresTest {
     @Autowired
     MessageSource messages;
 
+    @Autowired
+    CommunityCalendar calendar;
+
     private ApiClient client;
 
     @BeforeEach
@@ -71,6 +76,8 @@ class SameFiguresTest {
         String reports = page(reader, "/reports");
         List<String> lists = List.of(reports, page(reader, "/initiatives"), page(reader, "/cockpit"));
         Map<String, Map<String, BigDecimal>> totals = new TreeMap<>();
+        Map<String, Map<String, BigDecimal>> yearTotals = new TreeMap<>();
+        int year = calendar.today().getYear();
 
         for (JsonNode row : portfolio) {
             String id = row.at("/initiative/id").asString();
@@ -80,7 +87,7 @@ class SameFiguresTest {
             JsonNode status = get(reader, "/api/initiatives/" + id + "/status");
             String overall = status.path("overall").asString();
             String overview = page(reader, "/initiatives/" + id);
-            String funding = page(reader, "/initiatives/" + id + "/funding");
+            String funding = page(reader, "/initiatives/" + id + "/funding?year=all");
             String chapter = between(pdf, level(overall) + " · " + reference, " · IC-");
 
             assertThat(row.path("health")).isEqualTo(status);
@@ -102,7 +109,6 @@ class SameFiguresTest {
             for (JsonNode money : status.path("money")) {
                 String currency = money.path("currency").asString();
                 Map<String, BigDecimal> figures = figures(money);
-                assertShown(overview, currency, figures);
                 assertShown(funding, currency, figures);
                 assertCells(row(workbook, "report.section.MONEY", name, currency), 2, figures);
                 assertThat(chapter).contains(printed(currency, figures));
@@ -112,19 +118,74 @@ class SameFiguresTest {
                     assertThat(coverage.path("promised").decimalValue()).isEqualByComparingTo(figures.get("pledged"));
                     assertThat(coverage.path("missing").decimalValue()).isEqualByComparingTo(figures.get("gap"));
                 }
-                figures.forEach((field, value) ->
-                        totals.computeIfAbsent(currency, it -> new HashMap<>()).merge(field, value, BigDecimal::add));
+                add(totals, currency, figures);
+            }
+            JsonNode ofYear = get(reader, "/api/initiatives/" + id + "/status?year=" + year);
+            assertThat(ofYear.path("dimensions")).isEqualTo(status.path("dimensions"));
+            for (JsonNode money : ofYear.path("money")) {
+                String currency = money.path("currency").asString();
+                Map<String, BigDecimal> figures = figures(money);
+                assertShown(overview, currency, figures);
+                assertShown(page(reader, "/initiatives/" + id + "/funding"), currency, figures);
+                assertCells(row(workbook, "report.section.YEAR_MONEY", name, currency), 2, figures);
+                assertThat(between(chapter, "Recursos de " + year, text("report.money.all")))
+                        .contains(printed(currency, figures));
+                add(yearTotals, currency, figures);
             }
         }
 
         assertGoals(reader, portfolio, workbook, pdf, reports);
         assertThat(totals.get("COP").values()).hasSameSizeAs(FIELDS).doesNotContain(BigDecimal.ZERO);
         for (var total : totals.entrySet()) {
-            assertShown(reports, total.getKey(), total.getValue());
+            assertShown(between(reports, "data-period=\"all\"", "</section>"), total.getKey(), total.getValue());
             assertCells(row(workbook, "report.totals", total.getKey()), 1, total.getValue());
-            assertThat(between(pdf, text("report.totals"), " · IC-"))
+            assertThat(between(pdf, text("report.money.all"), " · IC-"))
                     .contains(printed(total.getKey(), total.getValue()));
         }
+        assertThat(yearTotals).containsKey("COP");
+        for (var total : yearTotals.entrySet()) {
+            assertShown(between(reports, "data-period=\"" + year + "\"", "</section>"), total.getKey(), total.getValue());
+            assertCells(row(workbook, "report.totals.year", total.getKey()), 1, total.getValue());
+            assertThat(between(pdf, "Recursos de " + year, text("report.money.all")))
+                    .contains(printed(total.getKey(), total.getValue()));
+        }
+    }
+
+    @Test
+    void theLiveTablesAddUpToTheReport() throws Exception {
+        Row total = row(client.bytes("auditor", "/api/portfolio/report?format=xlsx"), "report.totals", "COP");
+        JsonNode funding = get("auditor", "/api/tables/funding.json").path("items");
+        JsonNode contributions = get("auditor", "/api/tables/contributions.json").path("items");
+
+        assertCells(total, 1, FIELDS.stream().collect(Collectors.toMap(it -> it, it -> pesos(funding, it))));
+        assertThat(pesos(contributions, "pledged"))
+                .isPositive()
+                .isEqualByComparingTo(pesos(funding, "pledged").add(pesos(funding, "projectFunds")));
+    }
+
+    @Test
+    void serviceIncomeIsTheSameOnTheFundingPageAndAmongTheCharges() {
+        String id = energy();
+        String income = between(page("director", "/initiatives/" + id + "/funding"), "id=\"services-title\"", "</section>");
+        String charges = page("director", between(income, "href=\"", "\"").replace("&amp;", "&"));
+
+        assertThat(amounts(income))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(amounts(between(charges, "<dl class=\"figures", "</dl>")));
+    }
+
+    @Test
+    void theDemonstrationHasRecentMoneyAndAnOverduePledge() {
+        String path = "/api/initiatives/" + energy();
+        String year = "?year=" + calendar.today().minusDays(9).getYear();
+        JsonNode money = get("director", path + "/status" + year).at("/money/0");
+
+        assertThat(money.path("pledged").decimalValue()).isPositive();
+        assertThat(money.path("received").decimalValue()).isPositive();
+        assertThat(get("director", path + "/funding/budget-lines").path("items"))
+                .isNotEmpty()
+                .allMatch(it -> it.path("budgetLine").isString());
+        assertThat(get("director", path + "/status").at("/money/0/overdue").decimalValue()).isPositive();
     }
 
     @ParameterizedTest
@@ -187,6 +248,26 @@ class SameFiguresTest {
         assertThat(rows.findParents("kind"))
                 .anyMatch(it -> it.path("kind").asString().equals("ACTION")
                         && it.path("level").asString().equals("OFF_TRACK"));
+    }
+
+    private String energy() {
+        return get("director", "/api/portfolio?q=energia").at("/items/0/initiative/id").asString();
+    }
+
+    private static List<String> amounts(String html) {
+        return Pattern.compile("<dd>([^<]+)").matcher(html).results().map(it -> it.group(1)).toList();
+    }
+
+    private static BigDecimal pesos(JsonNode rows, String column) {
+        return rows.valueStream()
+                .filter(it -> it.path("currency").asString().equals("COP") && it.required(column).isNumber())
+                .map(it -> it.path(column).decimalValue())
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
+    private static void add(Map<String, Map<String, BigDecimal>> totals, String currency, Map<String, BigDecimal> figures) {
+        figures.forEach((field, value) ->
+                totals.computeIfAbsent(currency, it -> new HashMap<>()).merge(field, value, BigDecimal::add));
     }
 
     /** Without a need there is no gap to show. */

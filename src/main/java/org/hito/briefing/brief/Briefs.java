@@ -97,7 +97,7 @@ public class Briefs {
 
     private Line funds(Health.Money money) {
         return Line.of(
-                texts.get("health.money.operating", money.currency()),
+                texts.get("brief.funds.title", money.currency()),
                 texts.get(
                         money.needed() == null ? "brief.funds" : "brief.funds.needed",
                         texts.number(money.pledged()),

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The report's data for one initiative, limited to what the reader may see.
  *
+ * @param funds its money in the current calendar year. The line has the cumulative money
  * @param decisions those of the reporting period
  * @param year null if none is running, or if the reader is recused from it
  * @param firms the participating firms
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Chapter(
         Cockpit.Line line,
+        YearFunds funds,
         List<PendingDecision> pending,
         List<Decision> decisions,
         @Nullable RunningYear year,

@@ -8,17 +8,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.dashboard.cockpit.Cockpit;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
 import org.hito.dashboard.status.Health.Money;
 import org.hito.dashboard.status.Level;
+import org.hito.finance.totals.BudgetLineTotal;
 
-/** The first page of the report. The Reports page shows the same summary. */
-public record ExecutiveSummary(List<Cockpit.Line> lines, List<PendingDecision> pending) {
+/**
+ * The first page of the report. The Reports page shows the same summary.
+ *
+ * @param year the calendar year that the money leads with
+ * @param funds the money of that year, for each line's initiative
+ */
+public record ExecutiveSummary(
+        List<Cockpit.Line> lines, List<PendingDecision> pending, int year, Map<UUID, YearFunds> funds) {
 
-    /** How much of an initiative's need is pledged. */
+    /** How much of an initiative's budget for the year is pledged. */
     public record FundingBar(String initiative, String currency, BigDecimal needed, BigDecimal pledged) {
 
         public int percent() {
@@ -36,13 +44,15 @@ public record ExecutiveSummary(List<Cockpit.Line> lines, List<PendingDecision> p
 
     private static final int BARS = 6;
 
-    static ExecutiveSummary of(List<Chapter> chapters) {
+    static ExecutiveSummary of(List<Chapter> chapters, int year) {
         return new ExecutiveSummary(
                 chapters.stream().map(Chapter::line).toList(),
                 chapters.stream()
                         .flatMap(it -> it.pending().stream())
                         .sorted(PendingDecisions.ORDER)
-                        .toList());
+                        .toList(),
+                year,
+                chapters.stream().collect(Collectors.toMap(it -> it.line().initiative().id(), Chapter::funds)));
     }
 
     /** The number of initiatives at each level, worst first. */
@@ -54,17 +64,25 @@ public record ExecutiveSummary(List<Cockpit.Line> lines, List<PendingDecision> p
                         Collectors.counting()));
     }
 
-    /** One total per currency. Gaps are added up, because one initiative's surplus does not fund another. */
+    /** The totals of the year, one per currency. */
+    public List<Money> yearTotals() {
+        return sum(lines.stream().flatMap(it -> fundsOf(it).money().stream()));
+    }
+
+    /** The totals of all years, one per currency. */
     public List<Money> totals() {
-        Map<String, Money> totals = new TreeMap<>();
-        lines.forEach(line -> line.money().forEach(it -> totals.merge(it.currency(), it, ExecutiveSummary::add)));
-        return List.copyOf(totals.values());
+        return sum(lines.stream().flatMap(it -> it.money().stream()));
+    }
+
+    /** The spending of the year. */
+    public List<BudgetLineTotal> budgetLines() {
+        return YearFunds.budgetLines(lines.stream().map(this::fundsOf).toList());
     }
 
     /** By currency, the pledges that cover no need. They explain why the total gap exceeds the need less the pledges. */
-    public Map<String, BigDecimal> surpluses() {
+    public Map<String, BigDecimal> surpluses(List<Money> totals) {
         Map<String, BigDecimal> surpluses = new TreeMap<>();
-        for (Money total : totals()) {
+        for (Money total : totals) {
             if (total.needed() != null) {
                 surpluses.put(total.currency(), total.pledged().add(total.gap()).subtract(total.needed()));
             }
@@ -73,14 +91,13 @@ public record ExecutiveSummary(List<Cockpit.Line> lines, List<PendingDecision> p
         return surpluses;
     }
 
-    /** The initiatives with the lowest coverage of their need. */
+    /** The initiatives with the lowest coverage of their budget for the year. */
     public List<FundingBar> bars() {
         List<FundingBar> bars = new ArrayList<>();
         for (Cockpit.Line line : lines) {
-            for (Money money : line.money()) {
+            for (Money money : fundsOf(line).money()) {
                 if (money.needed() != null
-                        && money.needed().signum() > 0
-                        && line.initiative().status().open()) {
+                        && money.needed().signum() > 0) {
                     bars.add(new FundingBar(
                             line.initiative().name(), money.currency(), money.needed(), money.pledged()));
                 }
@@ -99,6 +116,17 @@ public record ExecutiveSummary(List<Cockpit.Line> lines, List<PendingDecision> p
                 .findFirst()
                 .orElseThrow()
                 .name();
+    }
+
+    private YearFunds fundsOf(Cockpit.Line line) {
+        return Objects.requireNonNull(funds.get(line.initiative().id()));
+    }
+
+    /** Gaps are added up, because one initiative's surplus does not fund another. */
+    private static List<Money> sum(Stream<Money> all) {
+        Map<String, Money> totals = new TreeMap<>();
+        all.forEach(it -> totals.merge(it.currency(), it, ExecutiveSummary::add));
+        return List.copyOf(totals.values());
     }
 
     private static Money add(Money a, Money b) {

@@ -6,13 +6,17 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
 import org.hito.audit.record.KnownDifferences;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.dashboard.cockpit.Cockpit;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
+import org.hito.finance.totals.FundingPeriod;
+import org.hito.finance.totals.FundingPeriods;
 import org.hito.initiative.InitiativeList;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
@@ -49,6 +53,7 @@ public class GatherReport {
     private final Participation participation;
     private final ReportProgress progress;
     private final KnownDifferences differences;
+    private final FundingPeriods periods;
 
     GatherReport(
             Cockpit cockpit,
@@ -60,7 +65,7 @@ public class GatherReport {
             ProjectList projects,
             Participation participation,
             ReportProgress progress,
-            KnownDifferences differences) {
+            KnownDifferences differences, FundingPeriods periods) {
         this.cockpit = cockpit;
         this.pending = pending;
         this.decisions = decisions;
@@ -71,31 +76,42 @@ public class GatherReport {
         this.participation = participation;
         this.progress = progress;
         this.differences = differences;
+        this.periods = periods;
     }
 
     /** Summarises the first initiatives by name, so that a page stays fast with any number of them. */
     @Transactional(readOnly = true)
-    public Preview preview(InitiativeList.Filter filter, int limit) {
+    public Preview preview(InitiativeList.Filter filter, int limit, int year) {
         PageOf<Cockpit.Line> page = cockpit.page(filter, null, limit, 0);
         List<Cockpit.Line> lines =
                 page.items().stream().sorted(ExecutiveSummary.WORST_FIRST).toList();
-        return new Preview(new ExecutiveSummary(lines, pending.of(lines)), page.next() == null);
+        return new Preview(new ExecutiveSummary(lines, pending.of(lines), year, funds(lines, year)), page.next() == null);
     }
 
     @Transactional(readOnly = true)
-    public List<Chapter> of(InitiativeList.Filter filter, LocalDate from, LocalDate to) {
+    public List<Chapter> of(InitiativeList.Filter filter, LocalDate from, LocalDate to, int year) {
         List<Cockpit.Line> lines = PageOf.all(after -> cockpit.page(filter, after, PageLimit.MAX, 0))
                 .sorted(ExecutiveSummary.WORST_FIRST)
                 .toList();
+        Map<UUID, YearFunds> funds = funds(lines, year);
         List<Chapter> chapters = new ArrayList<>();
         for (int i = 0; i < lines.size(); i += BATCH) {
-            chapters.addAll(chapters(lines.subList(i, Math.min(i + BATCH, lines.size())), from, to));
+            chapters.addAll(chapters(lines.subList(i, Math.min(i + BATCH, lines.size())), funds, from, to));
             progress.tell(LOADED * chapters.size() / lines.size());
         }
         return chapters;
     }
 
-    private List<Chapter> chapters(List<Cockpit.Line> lines, LocalDate from, LocalDate to) {
+    private Map<UUID, YearFunds> funds(List<Cockpit.Line> lines, int year) {
+        List<InitiativeList.Row> rows = lines.stream().map(Cockpit.Line::initiative).toList();
+        Map<UUID, FundingPeriod> periodOf = periods.of(rows.stream().map(InitiativeList.Row::id).toList(), year);
+        return rows.stream()
+                .collect(Collectors.toMap(
+                        InitiativeList.Row::id,
+                        it -> YearFunds.of(Objects.requireNonNull(periodOf.get(it.id())), it.status().open())));
+    }
+
+    private List<Chapter> chapters(List<Cockpit.Line> lines, Map<UUID, YearFunds> funds, LocalDate from, LocalDate to) {
         List<UUID> ids = lines.stream().map(it -> it.initiative().id()).toList();
         Map<UUID, List<PendingDecision>> pendingOf =
                 pending.of(lines).stream().collect(groupingBy(PendingDecision::initiative));
@@ -113,6 +129,7 @@ public class GatherReport {
                     UUID id = line.initiative().id();
                     return new Chapter(
                             line,
+                            Objects.requireNonNull(funds.get(id)),
                             pendingOf.getOrDefault(id, List.of()),
                             decisionsOf.getOrDefault(id, List.of()),
                             yearOf.containsKey(id) && visibleYears.areReadable(id) ? yearOf.get(id) : null,

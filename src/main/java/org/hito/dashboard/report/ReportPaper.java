@@ -18,6 +18,7 @@ import org.hito.dashboard.PlanMoved;
 import org.hito.dashboard.cockpit.Cockpit;
 import org.hito.dashboard.goal.GoalProgress;
 import org.hito.dashboard.report.ExecutiveSummary.FundingBar;
+import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.Level;
 import org.hito.identity.community.Logos;
 import org.hito.initiative.InitiativeList;
@@ -49,6 +50,8 @@ public class ReportPaper {
             ReportSection.MILESTONES,
             ReportSection.PLAN,
             ReportSection.INDICATORS,
+            ReportSection.YEAR_MONEY,
+            ReportSection.BUDGET_LINES,
             ReportSection.MONEY,
             ReportSection.PROJECTS,
             ReportSection.FIRMS,
@@ -95,16 +98,22 @@ public class ReportPaper {
         this.progress = progress;
     }
 
-    public byte[] print(List<Chapter> chapters, List<GoalProgress> goals, LocalDate from, LocalDate to) {
-        ExecutiveSummary summary = ExecutiveSummary.of(chapters);
-        List<Part> parts = new ArrayList<>(chapters.stream().map(this::part).toList());
+    public byte[] print(List<Chapter> chapters, List<GoalProgress> goals, LocalDate from, LocalDate to, int year) {
+        ExecutiveSummary summary = ExecutiveSummary.of(chapters, year);
+        List<Part> parts = new ArrayList<>(chapters.stream().map(it -> part(it, year)).toList());
         if (!goals.isEmpty()) {
             parts.add(new Part(text.get("goal.list"), cell(ReportRows.BLANK), "", goalTables(goals)));
         }
         PdfSheet sheet = sheet(Map.of(
                 "period", text.get("report.period", text.format(calendar.today()), text.format(from), text.format(to)),
                 "frontTitle", text.get("report.summary"),
-                "front", List.of(statuses(summary), totals(summary), pending(summary)),
+                "front", List.of(
+                        statuses(summary),
+                        totals(summary, ReportSection.YEAR_MONEY, summary.yearTotals(), ""),
+                        totals(summary, ReportSection.MONEY, summary.totals(), text.get("report.totals.note")),
+                        pending(summary)),
+                "barsTitle",
+                text.get("report.chart", String.valueOf(year)),
                 "bars", summary.bars().stream().map(this::bar).toList(),
                 "parts", parts));
         return printer.print(
@@ -151,16 +160,24 @@ public class ReportPaper {
                 counts.isEmpty() ? text.get("report.empty") : counts);
     }
 
-    private Table totals(ExecutiveSummary summary) {
-        List<List<Object>> totals = ReportRows.money(summary.totals());
-        String surpluses = summary.surpluses().entrySet().stream()
+    private Table totals(ExecutiveSummary summary, ReportSection section, List<Health.Money> totals, String note) {
+        String surpluses = summary.surpluses(totals).entrySet().stream()
                 .map(it -> " " + text.get("report.totals.surplus", text.format(it.getValue()), it.getKey()))
                 .collect(Collectors.joining());
         return table(
-                text.get("report.totals"),
-                ReportSection.MONEY.columns(),
-                totals,
-                text.get(totals.isEmpty() ? "report.totals.none" : "report.totals.note") + surpluses);
+                title(section, summary.year()),
+                section.columns(),
+                ReportRows.money(totals),
+                totals.isEmpty() ? text.get("report.totals.none") : (note + surpluses).strip());
+    }
+
+    private String title(ReportSection section, int year) {
+        return switch (section) {
+            case YEAR_MONEY -> text.get("report.money.year", String.valueOf(year));
+            case BUDGET_LINES -> text.get("report.budget-lines.year", String.valueOf(year));
+            case MONEY -> text.get("report.money.all");
+            default -> text.get(section.titleKey());
+        };
     }
 
     private Table pending(ExecutiveSummary summary) {
@@ -183,7 +200,7 @@ public class ReportPaper {
                 text.get("report.bar", bar.percent(), text.format(bar.needed()), bar.currency()));
     }
 
-    private Part part(Chapter chapter) {
+    private Part part(Chapter chapter, int year) {
         Cockpit.Line line = chapter.line();
         InitiativeList.Row initiative = line.initiative();
         String note = Stream.of(
@@ -197,7 +214,8 @@ public class ReportPaper {
         boolean created = line.stations().stream().allMatch(it -> it.reached() != null);
         List<Table> tables = ORDER.stream()
                 .filter(it -> it != ReportSection.MILESTONES || !created)
-                .map(it -> table(text.get(it.titleKey()), it.columns(), content.of(it, chapter), note(it, chapter)))
+                .filter(it -> it != ReportSection.YEAR_MONEY || initiative.status().open())
+                .map(it -> table(title(it, year), it.columns(), content.of(it, chapter), note(it, chapter)))
                 .filter(it -> !it.rows().isEmpty())
                 .toList();
         Level overall = line.health().overall();

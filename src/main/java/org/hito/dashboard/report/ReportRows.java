@@ -10,6 +10,7 @@ import org.hito.dashboard.cockpit.Cockpit;
 import org.hito.dashboard.cockpit.Stations.Station;
 import org.hito.dashboard.cockpit.Stations.Why;
 import org.hito.dashboard.status.Health;
+import org.hito.finance.totals.BudgetLineTotal;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.MilestonePlan.Move;
 import org.hito.initiative.Phase;
@@ -58,6 +59,8 @@ class ReportRows {
             case MILESTONES -> rows(line.stations(), it -> milestone(line, it));
             case PENDING -> rows(chapter.pending(), it -> row(it.title(), it.forum(), it.since(), it.due()));
             case MONEY -> money(line.money());
+            case YEAR_MONEY -> money(chapter.funds().money());
+            case BUDGET_LINES -> rows(chapter.funds().budgetLines(), this::budgetLine);
             case DECISIONS ->
                 rows(
                         chapter.decisions(),
@@ -93,6 +96,14 @@ class ReportRows {
             return health.overall().needsAttention() ? text.get("health.restricted") : BLANK;
         }
         return reasons.get(0).text() + (reasons.size() == 1 ? "" : " · " + text.get("health.more", reasons.size() - 1));
+    }
+
+    private List<Object> budgetLine(BudgetLineTotal line) {
+        return row(
+                line.budgetLine() == null ? text.get("funding.budget-lines.none") : line.budgetLine(),
+                line.currency(),
+                line.operations(),
+                line.projects());
     }
 
     private List<Object> initiative(Cockpit.Line line) {

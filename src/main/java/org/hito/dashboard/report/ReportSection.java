@@ -2,10 +2,7 @@ package org.hito.dashboard.report;
 
 import java.util.List;
 
-/**
- * The tables of the report, in the order of the workbook's sheets. Spreadsheets refer to sheets and columns by position, so add new
- * ones at the end.
- */
+/** The tables of the report on one initiative. Spreadsheets refer to columns by position, so add new ones at the end. */
 enum ReportSection {
     INITIATIVES(
             "reference",
@@ -34,7 +31,17 @@ enum ReportSection {
     PLAN("action", "owner", "due", "progress", "status"),
     INDICATORS("indicator", "baseline", "value", "day", "target", "target-day", "status"),
     PROJECTS("project", "stage", "status", "budget", "released", "health.money.spent"),
-    FIRMS("firms", "FirmSize.LARGE", "FirmSize.MEDIUM", "FirmSize.SMALL", "FirmSize.MICRO", "no-size", "anchors");
+    FIRMS("firms", "FirmSize.LARGE", "FirmSize.MEDIUM", "FirmSize.SMALL", "FirmSize.MICRO", "no-size", "anchors"),
+    YEAR_MONEY(
+            "health.money.currency",
+            "funding.year.budget",
+            "health.money.pledged",
+            "health.money.received",
+            "health.money.spent",
+            "health.money.gap",
+            "health.money.overdue",
+            "health.money.projectFunds"),
+    BUDGET_LINES("export.column.budgetLine", "health.money.currency", "ledger.funds.OPERATIONS", "ledger.funds.PROJECTS");
 
     private final List<String> columns;
 

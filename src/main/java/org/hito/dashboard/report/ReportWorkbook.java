@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
@@ -20,6 +21,9 @@ public class ReportWorkbook {
     private static final int MIN_WIDTH = 14;
     private static final int MAX_WIDTH = 70;
 
+    /** The position of the sheet on which the workbook opens. */
+    private static final int FIRST_YEAR_SHEET = 13;
+
     private final ReportRows content;
     private final GoalRows goalRows;
     private final ReportText text;
@@ -30,17 +34,29 @@ public class ReportWorkbook {
         this.text = text;
     }
 
-    public void write(List<Chapter> chapters, List<GoalProgress> goals, OutputStream to) throws IOException {
+    /** Spreadsheets refer to sheets by position, so add new ones at the end. */
+    public void write(List<Chapter> chapters, List<GoalProgress> goals, int year, OutputStream to) throws IOException {
+        ExecutiveSummary summary = ExecutiveSummary.of(chapters, year);
+        String allYears = text.get("funding.year.all");
         try (Workbook workbook = new Workbook(to, "Hito", "1.0")) {
-            for (ReportSection section : ReportSection.values()) {
-                sheet(workbook, section.titleKey(), prepend("initiative", section.columns()), rows(section, chapters));
+            for (ReportSection section : EnumSet.range(ReportSection.INITIATIVES, ReportSection.FIRMS)) {
+                if (section == ReportSection.MONEY) {
+                    moneySheet(workbook, section, chapters, allYears);
+                } else {
+                    sheet(workbook, section.titleKey(), columns(section), rows(section, chapters));
+                }
             }
-            sheet(
-                    workbook,
-                    "report.totals",
-                    ReportSection.MONEY.columns(),
-                    ReportRows.money(ExecutiveSummary.of(chapters).totals()));
+            moneySheet(workbook, "report.totals", ReportSection.MONEY.columns(), ReportRows.money(summary.totals()), allYears);
             goalSheets(workbook, goals);
+            moneySheet(workbook, ReportSection.YEAR_MONEY, chapters, year);
+            moneySheet(
+                    workbook,
+                    "report.totals.year",
+                    ReportSection.YEAR_MONEY.columns(),
+                    ReportRows.money(summary.yearTotals()),
+                    year);
+            moneySheet(workbook, ReportSection.BUDGET_LINES, chapters, year);
+            workbook.setActiveTab(FIRST_YEAR_SHEET);
         }
     }
 
@@ -60,6 +76,19 @@ public class ReportWorkbook {
                 goals.stream()
                         .flatMap(goal -> goalRows.work(goal).stream().map(it -> prepend(goalRows.label(goal), it)))
                         .toList());
+    }
+
+    private void moneySheet(Workbook workbook, ReportSection section, List<Chapter> chapters, Object year) {
+        moneySheet(workbook, section.titleKey(), columns(section), rows(section, chapters), year);
+    }
+
+    /** The last column says which year the figures are for. */
+    private void moneySheet(Workbook workbook, String title, List<String> columns, List<List<Object>> rows, Object year) {
+        sheet(workbook, title, append(columns, "funding.year"), ReportRows.rows(rows, it -> append(it, year)));
+    }
+
+    private static List<String> columns(ReportSection section) {
+        return prepend("initiative", section.columns());
     }
 
     private List<List<Object>> rows(ReportSection section, List<Chapter> chapters) {
@@ -109,6 +138,10 @@ public class ReportWorkbook {
         } else if (!value.equals(ReportRows.BLANK)) {
             sheet.inlineString(row, column, XlsxText.escape(text.format(value)));
         }
+    }
+
+    private static <T> List<T> append(List<T> start, T last) {
+        return Stream.concat(start.stream(), Stream.of(last)).toList();
     }
 
     private static <T> List<T> prepend(T first, List<T> rest) {

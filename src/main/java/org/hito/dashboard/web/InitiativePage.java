@@ -3,7 +3,10 @@ package org.hito.dashboard.web;
 import java.util.List;
 import org.hito.dashboard.OperatingSummary;
 import org.hito.dashboard.Overview;
+import org.hito.dashboard.status.Health;
 import org.hito.dashboard.status.InitiativeHealth;
+import org.hito.finance.totals.FundingPeriod;
+import org.hito.finance.totals.FundingPeriods;
 import org.hito.initiative.BesideOverview;
 import org.hito.initiative.EndTold;
 import org.hito.initiative.Initiative;
@@ -34,6 +37,7 @@ class InitiativePage {
     private final Moments moments;
     private final ObjectProvider<BesideOverview> beside;
     private final ObjectProvider<EndTold> ends;
+    private final FundingPeriods periods;
 
     InitiativePage(
             InitiativeAccess access,
@@ -45,7 +49,7 @@ class InitiativePage {
             PlanInSight plan,
             Moments moments,
             ObjectProvider<BesideOverview> beside,
-            ObjectProvider<EndTold> ends) {
+            ObjectProvider<EndTold> ends, FundingPeriods periods) {
         this.access = access;
         this.frames = frames;
         this.overview = overview;
@@ -56,6 +60,7 @@ class InitiativePage {
         this.moments = moments;
         this.beside = beside;
         this.ends = ends;
+        this.periods = periods;
     }
 
     @GetMapping("/initiatives/{id}")
@@ -64,8 +69,13 @@ class InitiativePage {
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("phases", frames.line(initiative));
         model.addAttribute("glance", overview.of(initiative));
-        model.addAttribute("health", health.of(initiative.id()));
-        model.addAttribute("operating", operating.of(initiative).orElse(null));
+        Health status = health.of(initiative.id());
+        model.addAttribute("health", status);
+        var operation = operating.of(initiative);
+        model.addAttribute("operating", operation.orElse(null));
+        if (operation.isPresent() || !status.money().isEmpty()) {
+            addFunds(initiative, status, model);
+        }
         model.addAttribute("records", team.records(initiative));
         model.addAttribute("maySpend", team.memberPermission(initiative).isGranted());
         model.addAttribute("today", moments.today());
@@ -85,6 +95,13 @@ class InitiativePage {
                                 .orElse(null)
                         : null);
         return "portfolio/initiative";
+    }
+
+    /** The money is that of the current year, and of all years once the initiative has ended. */
+    private void addFunds(Initiative initiative, Health status, Model model) {
+        FundingPeriod period = initiative.status().open() ? periods.of(initiative.id(), moments.today().getYear()) : null;
+        model.addAttribute("period", period);
+        model.addAttribute("funds", (period == null ? status : status.in(period)).money());
     }
 
     private List<BesideOverview.Line> beside(Initiative initiative) {

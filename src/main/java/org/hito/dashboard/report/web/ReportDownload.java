@@ -96,10 +96,11 @@ class ReportDownload {
         }
         Filter filter = new Filter(status, phase, q, late, mine);
         boolean pdf = format.equals("pdf");
-        List<Chapter> chapters = gather.of(filter, first, last);
+        int year = calendar.today().getYear();
+        List<Chapter> chapters = gather.of(filter, first, last, year);
         List<GoalProgress> goals = goalReport.of(
                 chapters.stream().map(it -> it.line().initiative().id()).toList());
-        byte[] report = pdf ? paper.print(chapters, goals, first, last) : workbook(chapters, goals);
+        byte[] report = pdf ? paper.print(chapters, goals, first, last, year) : workbook(chapters, goals, year);
         progress.end();
         return file("hito-" + last + "." + format, pdf ? MediaType.APPLICATION_PDF : XLSX, report);
     }
@@ -133,9 +134,9 @@ class ReportDownload {
                 .body(report);
     }
 
-    private byte[] workbook(List<Chapter> chapters, List<GoalProgress> goals) throws IOException {
+    private byte[] workbook(List<Chapter> chapters, List<GoalProgress> goals, int year) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        workbook.write(chapters, goals, bytes);
+        workbook.write(chapters, goals, year, bytes);
         return bytes.toByteArray();
     }
 }

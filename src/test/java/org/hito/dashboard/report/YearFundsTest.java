@@ -1,0 +1,119 @@
+package org.hito.dashboard.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.finance.MoneyScene;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
+
+/** The budget that the overview and the report show for the current year. */
+@HitoTest
+class YearFundsTest {
+
+    @Autowired
+    ApplicationContext beans;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    private MoneyScene money;
+    private String overview;
+
+    @BeforeEach
+    void needSixHundredAYearForThreeYears() {
+        money = new MoneyScene(beans);
+        overview = "/initiatives/" + money.stage.initiative();
+        jdbc.sql("INSERT INTO resource_plan (initiative, yearly_budget, currency, years, told_at) VALUES (?, 600, 'COP', 3, now())")
+                .param(money.stage.initiative())
+                .update();
+        money.pledge(100, "due", money.today);
+        money.pledge(400, "due", money.today.plusYears(1));
+    }
+
+    @Test
+    void theBudgetIsThatOfTheApprovedPlanOrElseOfPhaseThree() {
+        String levels = money.get(money.path() + "/status").path("dimensions").toString();
+        assertThat(levels).contains("1.300 COP", "para todos los años");
+        assertBudget("600", "500");
+
+        UUID plan = plan(150, 100);
+        assertBudget("600", "500");
+
+        jdbc.sql("UPDATE operation_year SET status = 'CLOSED', approved_at = now(), closed_at = now() WHERE id = ?")
+                .param(plan)
+                .update();
+        assertBudget("250", "150");
+        JsonNode nextYear = money.get(money.path() + "/status?year=" + (money.today.getYear() + 1));
+        assertThat(nextYear.at("/money/0/needed").asInt()).isEqualTo(600);
+        assertThat(nextYear.path("dimensions")).hasToString(levels);
+        assertThat(money.get("/api/portfolio").at("/items/0/health/money/0/needed").asInt()).isEqualTo(1800);
+    }
+
+    @Test
+    void anEndedInitiativeLeadsWithAllYearsAndAddsNoBudgetToTheReport() {
+        money.post(200, money.path() + "/withdraw", Map.of("grounds", "Cambiaron las prioridades"));
+
+        assertThat(money.page(overview))
+                .contains("Recursos de operación de todos los años", "data-money=\"needed\">1.800<");
+        assertThat(money.page("/reports").split("data-period=\"all\"", 2)[0])
+                .contains("data-money=\"pledged\"")
+                .doesNotContain("data-money=\"needed\"");
+    }
+
+    @Test
+    void theWriteOffFieldShowsItsAmountInWords() {
+        String pledge = money.pledge(45_000_000);
+
+        assertThat(money.page("/contributions/" + pledge))
+                .contains("aria-describedby=\"write-off-amount-words\"", ">45 millones</span>");
+    }
+
+    /** These rows have no audit entries, and other tests compare the whole database with the log. */
+    @AfterEach
+    void removeThePlans() {
+        for (String rows : List.of(
+                "operation_action WHERE year IN (SELECT id FROM operation_year WHERE initiative = ?)",
+                "operation_year WHERE initiative = ?",
+                "resource_plan WHERE initiative = ?")) {
+            jdbc.sql("DELETE FROM " + rows).param(money.stage.initiative()).update();
+        }
+    }
+
+    private void assertBudget(String budget, String gap) {
+        String[] reports = money.page("/reports").split("data-period=\"all\"", 2);
+        assertThat(List.of(money.page(overview), money.page(overview + "/funding"), reports[0]))
+                .allSatisfy(html -> assertThat(html)
+                        .contains("data-money=\"needed\">" + budget + "<", "data-money=\"gap\">" + gap + "<"));
+        assertThat(reports[1]).contains("data-money=\"needed\">1.800<", "data-money=\"gap\">1.300<");
+    }
+
+    /** A plan for this year that is not approved, with one action for each amount. */
+    private UUID plan(int... amounts) {
+        UUID id = UUID.randomUUID();
+        jdbc.sql("""
+                INSERT INTO operation_year (id, initiative, year, status, first_quarter, begun_at)
+                VALUES (?, ?, ?, 'PLANNING', 1, now())
+                """)
+                .params(id, money.stage.initiative(), money.today.getYear())
+                .update();
+        for (int i = 0; i < amounts.length; i++) {
+            jdbc.sql("""
+                    INSERT INTO operation_action
+                      (id, year, position, axis, name, deliverable, owner, starts_on, ends_on, money, status)
+                    VALUES (?, ?, ?, 'INNOVATION', 'Feria', 'Informe', 'Ana', ?, ?, ?, 'PLANNED')
+                    """)
+                    .params(UUID.randomUUID(), id, i, money.today, money.today, amounts[i])
+                    .update();
+        }
+        return id;
+    }
+}
