@@ -55,6 +55,9 @@ public class ComparedColumnsTest {
             operation_representation | topic forum outcome person
             business_market_step | organisation person
             encounter_deal | channel
+            annulment | grounds replaced_by person at
+            contribution | pledged_on first_due
+            contribution_change | contribution kind day written_off amount_before due_before terms_before grounds person at
             contribution_movement | contribution kind told_by
             inbox_group | key name members deleted
             inbox_waiver | element step grounds at
@@ -113,6 +116,7 @@ public class ComparedColumnsTest {
             business_question | * | open questions to firms
             cluster_service | registered_at | positions, versions, search texts and times of recording
             community_setting | changed_by changed_at | who recorded, convened or decided something
+            contribution_change | number | positions, versions, search texts and times of recording
             contribution | told_by | which form, task or rules a record came from
             council_agenda_paper council_agenda_proposal council_named_agenda council_usual_agenda | * | agendas of unfinished sessions
             council_body | demo created_at | positions, versions, search texts and times of recording

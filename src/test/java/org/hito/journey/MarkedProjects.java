@@ -60,11 +60,40 @@ final class MarkedProjects {
         }
         spendOfContribution(pledges.get(1), records.amount());
         records.ids.put("contributions", pledges.subList(0, 4));
+        makeMistakes(pledges.get(1), projects.get(0));
         records.ids.merge(
                 "actors",
                 List.of(jdbc.queryForObject("SELECT id::text FROM organisation WHERE name = ?", String.class, DEBTOR)),
                 (known, added) -> Stream.concat(known.stream(), added.stream()).toList());
         projects.forEach(this::reportProgress);
+    }
+
+    /** The reasons of corrections, annulments and write-offs are confidential too. */
+    private void makeMistakes(String pledge, String project) {
+        spend(project);
+        spendOfContribution(pledge, 1_000);
+        String shared = newest("project=" + project);
+        String direct = newest("contribution=" + pledge);
+        act("/records/movement/" + shared + "/annul", "annulment", Map.of());
+        act("/records/movement/" + direct + "/correct", "correction", Map.of("data", Map.of("amount", 1_500)));
+        act("/records/contribution/" + pledge + "/correct", "terms", Map.of("data", Map.of("amount", 95_000_000)));
+        act("/contributions/" + pledge + "/write-off", "waiver", Map.of("amount", 1_000));
+        act("/contributions/" + pledge + "/reschedule", "delay", Map.of("due", "2035-01-01"));
+        records.ids.put("movements", List.of(shared, direct, newest("contribution=" + pledge)));
+    }
+
+    private String newest(String filter) {
+        return client.get("director", "/api/movements?kind=SPENT&limit=1&" + filter)
+                .must(200)
+                .body()
+                .at("/items/0/id")
+                .asString();
+    }
+
+    private void act(String path, String mark, Map<String, Object> fields) {
+        Map<String, Object> body = new HashMap<>(fields);
+        body.put("grounds", records.mark(mark));
+        client.post("director", "/api" + path, body).must(200);
     }
 
     /** The first expenses precede the sheet, which must not carry their invoices. */

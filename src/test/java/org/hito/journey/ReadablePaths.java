@@ -88,6 +88,12 @@ public final class ReadablePaths {
         if (pattern.contains("{scheme}")) {
             return filled(pattern.replace("{scheme}", "fondo-regional").replace("{item}", "plan"));
         }
+        if (pattern.startsWith("/records/")) {
+            return Stream.of("movement", "contribution")
+                    .flatMap(type -> things(type + "s").stream()
+                            .map(id -> pattern.replace("{type}", type).replace("{id}", id)))
+                    .toList();
+        }
         if (pattern.contains("/diagram/{process}")) {
             return things("initiatives").stream()
                     .flatMap(it -> steps(it, pattern).stream())
@@ -135,7 +141,8 @@ public final class ReadablePaths {
                         .valueStream()
                         .map(it -> it.path("name").asString())
                         .toList();
-            case "goal-links" -> ids("SELECT subject::text FROM operation_goal_link ORDER BY ctid");
+            case "movements" -> ids("SELECT id::text FROM finance_movement_entered ORDER BY recorded_at, day, amount");
+case "goal-links" -> ids("SELECT subject::text FROM operation_goal_link ORDER BY ctid");
             case "audit" -> List.of("system", "nothing");
             case "models" -> ids("SELECT DISTINCT key_ FROM act_re_procdef");
             case "incidents" -> ids("SELECT id_ FROM act_ru_job WHERE retries_ = 0");

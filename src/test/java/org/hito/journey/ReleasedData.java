@@ -105,6 +105,7 @@ abstract class ReleasedData {
     private final Map<String, Integer> forms = new TreeMap<>();
     private List<JsonNode> migrationChanges;
     private List<String> replayDifferences;
+    private List<ReleasedTotals.Figure> totals;
 
     /** The folder of the release below {@code src/test/resources/released}. */
     abstract String commit();
@@ -138,6 +139,7 @@ abstract class ReleasedData {
                         .status());
             }
         }
+        totals = ReleasedTotals.read(jdbc, client, LocalDate.now(communityClock));
         migrationChanges = rehearseMigrations();
         Map<String, String> variables =
                 new HashMap<>(Map.of("today", LocalDate.now(communityClock).toString()));
@@ -169,6 +171,11 @@ abstract class ReleasedData {
     void recordedRequestsGetCompatibleResponses() {
         assertThat(ReleasedRequests.recordedOn(commit())).hasSizeGreaterThan(90);
         assertThat(replayDifferences).isEmpty();
+    }
+
+    @Test
+    void theMoneyTotalsAreThoseOfTheRelease() {
+        assertThat(totals).isNotEmpty().allSatisfy(it -> assertThat(it.now()).as(it.name()).isEqualByComparingTo(it.released()));
     }
 
     @Test

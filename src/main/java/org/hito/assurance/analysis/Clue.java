@@ -46,6 +46,7 @@ public enum Clue {
             """
             CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other
             WHERE e.event IN ('project.money-spent', 'actor.contribution-spent')
+              AND coalesce(d ->> 'expense', '') NOT IN (SELECT record::text FROM annulment WHERE type = 'movement')
               AND coalesce(d -> 'documents', CASE e.event WHEN 'project.money-spent' THEN :spent-files ELSE :moved-files END) = '[]'
             """),
     /** An entry tells of a day long before the one on which it was written. */

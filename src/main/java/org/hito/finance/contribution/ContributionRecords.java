@@ -50,6 +50,15 @@ class ContributionRecords implements RecordDeclaration {
     private static final String OF_ORGANISATION =
             "SELECT '/contributions/' || id FROM contribution WHERE organisation = :id";
 
+    private static final String OF_MOVEMENT =
+            """
+            SELECT '/contributions/' || contribution FROM contribution_movement WHERE id = :id
+            UNION ALL SELECT '/projects/' || project FROM project_spending WHERE id = :id
+            """;
+
+    /** The comparisons behind the ledger and its totals. */
+    private static final String[] LEDGER = {ID, RECEIPT, EXPENSE, "spending", Annulments.COMPARISON};
+
     private final TrailedRows rows;
     private final JdbcClient jdbc;
     private final ContributionList contributions;
@@ -117,8 +126,10 @@ class ContributionRecords implements RecordDeclaration {
                                 UNION ALL SELECT c.id, c.initiative, m.evidence
                                   FROM contribution c JOIN contribution_movement m ON m.contribution = c.id AND NOT m.undone
                                 """))
-                        .shownOn(PageContent.initiative(
-                                "/initiatives/{id}/funding", ID, RECEIPT, EXPENSE, Annulments.COMPARISON))
+                        .shownOn(PageContent.initiative("/initiatives/{id}/funding", LEDGER))
+.shownOn(PageContent.initiative("/initiatives/{id}/movements", LEDGER))
+.shownOn(PageContent.list("/movements", LEDGER))
+.shownOn(PageContent.known("/movements/{id}", OF_MOVEMENT, LEDGER))
                         .shownOn(PageContent.compared(
                                 "/projects/{id}", OF_PROJECT, ID, RECEIPT, EXPENSE, Annulments.COMPARISON))
                         .shownOn(PageContent.known(

@@ -17,6 +17,7 @@ import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.ProjectExpenses;
 import org.hito.finance.ledger.Spending;
+import org.hito.finance.period.DirectorNotices;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
@@ -74,6 +75,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
     private final Annulments annulments;
     private final ContributionTrail trail;
     private final TeamAccess team;
+    private final DirectorNotices director;
 
     EntryCorrections(
             LedgerEntries entries,
@@ -90,7 +92,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
             MoneyChanges changes,
             Annulments annulments,
             ContributionTrail trail,
-            TeamAccess team) {
+            TeamAccess team, DirectorNotices director) {
         this.entries = entries;
         this.titles = titles;
         this.form = form;
@@ -106,6 +108,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         this.annulments = annulments;
         this.trail = trail;
         this.team = team;
+        this.director = director;
     }
 
     @Override
@@ -214,7 +217,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         TrailEntry logged =
                 contribution == null ? ProjectExpenses.annulled(entry) : trail.annulled(contribution, entry);
         annulments.add(type(), entry.id(), grounds, replacedBy, logged);
-        changes.notifyDirector(entry.initiative(), replacedBy != null, title(entry), entry.page());
+        director.changed(entry.initiative(), replacedBy != null, title(entry), entry.page());
     }
 
     private @Nullable Contribution contributionOf(LedgerEntry entry) {

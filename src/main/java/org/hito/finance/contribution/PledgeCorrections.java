@@ -14,6 +14,7 @@ import org.hito.finance.ledger.AmountDoubts;
 import org.hito.finance.ledger.EntryTitles;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
+import org.hito.finance.period.DirectorNotices;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
@@ -39,6 +40,7 @@ class PledgeCorrections implements Correctable<Contribution> {
     private final Annulments annulments;
     private final ContributionTrail trail;
     private final TeamAccess team;
+    private final DirectorNotices director;
 
     PledgeCorrections(
             ContributionList list,
@@ -52,7 +54,7 @@ class PledgeCorrections implements Correctable<Contribution> {
             MoneyChanges changes,
             Annulments annulments,
             ContributionTrail trail,
-            TeamAccess team) {
+            TeamAccess team, DirectorNotices director) {
         this.list = list;
         this.table = table;
         this.form = form;
@@ -65,6 +67,7 @@ class PledgeCorrections implements Correctable<Contribution> {
         this.annulments = annulments;
         this.trail = trail;
         this.team = team;
+        this.director = director;
     }
 
     @Override
@@ -109,7 +112,7 @@ class PledgeCorrections implements Correctable<Contribution> {
         changes.announce(pledge.initiative(), grounds, pledge.day(), pledge.expectedOn());
         annulments.add(type(), pledge.id(), grounds, null, trail.annulled(pledge));
         edits.keepingFirm(pledge);
-        changes.notifyDirector(pledge.initiative(), false, title(pledge), pledge.page());
+        director.changed(pledge.initiative(), false, title(pledge), pledge.page());
     }
 
     @Override
@@ -143,7 +146,7 @@ class PledgeCorrections implements Correctable<Contribution> {
         if (after.amount().compareTo(before.amount()) != 0) {
             doubts.checkPledge(after.initiative(), after.id(), after.amount(), after.currency());
         }
-        changes.notifyDirector(before.initiative(), true, title(before), before.page());
+        director.changed(before.initiative(), true, title(before), before.page());
         return before.id();
     }
 

@@ -4,6 +4,7 @@ import java.util.UUID;
 import org.hito.annulment.Annullable;
 import org.hito.annulment.Annulments;
 import org.hito.command.Target;
+import org.hito.finance.period.DirectorNotices;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
@@ -27,6 +28,7 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
     private final TeamAccess team;
     private final Amounts amounts;
     private final MessageSource messages;
+    private final DirectorNotices director;
 
     WriteOffAnnulment(
             PledgeChanges pledgeChanges,
@@ -36,7 +38,7 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
             ContributionTrail trail,
             TeamAccess team,
             Amounts amounts,
-            MessageSource messages) {
+            MessageSource messages, DirectorNotices director) {
         this.pledgeChanges = pledgeChanges;
         this.contributions = contributions;
         this.annulments = annulments;
@@ -45,6 +47,7 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
         this.team = team;
         this.amounts = amounts;
         this.messages = messages;
+        this.director = director;
     }
 
     @Override
@@ -96,6 +99,6 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
         changes.announce(
                 pledge.initiative(), grounds, pledge.expectedOn(), it.change().day());
         annulments.add(type(), it.change().id(), grounds, null, trail.annulled(pledge, it.change()));
-        changes.notifyDirector(pledge.initiative(), false, title(it), page(it));
+        director.changed(pledge.initiative(), false, title(it), page(it));
     }
 }

@@ -3,7 +3,6 @@ package org.hito.finance.period;
 import java.time.LocalDate;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
@@ -13,7 +12,6 @@ import org.hito.identity.People;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.StateMoved;
-import org.hito.workflow.task.Notices;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationEventPublisher;
@@ -30,7 +28,6 @@ public class MoneyChanges {
 
     private final ClosedYears years;
     private final Team team;
-    private final Notices notices;
     private final People people;
     private final Trail trail;
     private final ApplicationEventPublisher events;
@@ -38,13 +35,11 @@ public class MoneyChanges {
     MoneyChanges(
             ClosedYears years,
             Team team,
-            Notices notices,
             People people,
             Trail trail,
             ApplicationEventPublisher events) {
         this.years = years;
         this.team = team;
-        this.notices = notices;
         this.people = people;
         this.trail = trail;
         this.events = events;
@@ -72,7 +67,7 @@ public class MoneyChanges {
 
     private void changeClosed(ClosedYear closed, @Nullable String grounds) {
         String year = String.valueOf(closed.year());
-        if (!isDirector(closed.initiative())) {
+        if (!team.holds(closed.initiative(), people.current().id(), TeamRole.DIRECTOR)) {
             throw new StateMoved("problem.year-closed", year);
         }
         if (grounds == null || grounds.isBlank()) {
@@ -81,20 +76,5 @@ public class MoneyChanges {
         trail.record(TrailEntry.of(AuditStream.initiative(closed.initiative()), ClosedYearRecords.CHANGED)
                 .with("year", closed.year())
                 .with("grounds", grounds.strip()));
-    }
-
-    /** Notifies the director when somebody else annuls or corrects money. */
-    public void notifyDirector(UUID initiative, boolean corrected, String title, String path) {
-        if (!isDirector(initiative)) {
-            notices.put(
-                    List.of(Notices.key("director", initiative)),
-                    corrected ? "finance.corrected" : "finance.annulled",
-                    Map.of("name", people.current().displayName(), "title", title, "path", path),
-                    initiative);
-        }
-    }
-
-    private boolean isDirector(UUID initiative) {
-        return team.holds(initiative, people.current().id(), TeamRole.DIRECTOR);
     }
 }

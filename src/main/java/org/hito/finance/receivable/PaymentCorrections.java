@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.annulment.Annulments;
 import org.hito.command.Target;
+import org.hito.finance.period.DirectorNotices;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.Plain;
@@ -41,6 +42,7 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
     private final Amounts amounts;
     private final Moments moments;
     private final MessageSource messages;
+    private final DirectorNotices director;
 
     PaymentCorrections(
             PaymentTable payments,
@@ -53,7 +55,7 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
             ObjectProvider<TaskForms> forms,
             Amounts amounts,
             Moments moments,
-            MessageSource messages) {
+            MessageSource messages, DirectorNotices director) {
         this.payments = payments;
         this.charges = charges;
         this.recording = recording;
@@ -65,6 +67,7 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
         this.amounts = amounts;
         this.moments = moments;
         this.messages = messages;
+        this.director = director;
     }
 
     @Override
@@ -155,6 +158,6 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
 
     private void annul(ChargePayment it, String grounds, @Nullable UUID replacedBy) {
         annulments.add(type(), it.payment().id(), grounds, replacedBy, trail.annulled(it.charge(), it.payment()));
-        changes.notifyDirector(initiative(it), replacedBy != null, title(it), page(it));
+        director.changed(initiative(it), replacedBy != null, title(it), page(it));
     }
 }

@@ -1,0 +1,38 @@
+package org.hito.finance.period;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.initiative.Team;
+import org.hito.initiative.TeamRole;
+import org.hito.workflow.task.Notices;
+import org.springframework.stereotype.Component;
+
+/** Notifies the director when somebody else annuls or corrects money. */
+@Component
+public class DirectorNotices {
+
+    private final Team team;
+    private final Notices notices;
+    private final People people;
+
+    DirectorNotices(Team team, Notices notices, People people) {
+        this.team = team;
+        this.notices = notices;
+        this.people = people;
+    }
+
+    /** @param path the page of the record */
+    public void changed(UUID initiative, boolean corrected, String title, String path) {
+        PersonView person = people.current();
+        if (!team.holds(initiative, person.id(), TeamRole.DIRECTOR)) {
+            notices.put(
+                    List.of(Notices.key("director", initiative)),
+                    corrected ? "finance.corrected" : "finance.annulled",
+                    Map.of("name", person.displayName(), "title", title, "path", path),
+                    initiative);
+        }
+    }
+}
