@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.creation.phase.CreationScene;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +121,23 @@ class MoneyYearsTest {
         money.annul(200, "closed-year", closed);
         money.api.call(200, secretary, "POST " + receipts, Map.of("data", money.entryData(5, "day", lastYear)));
         assertThat(money.differences()).isEmpty();
+    }
+
+    @Test
+    void theCouncilGetsNoBudgetLineThatShowsASingleExpense() {
+        String pledge = money.pledge(100);
+        money.receive(pledge, 100);
+        money.spend(pledge, 10, "budgetLine", "Nómina");
+        money.spend(pledge, 20, "budgetLine", "NOMINA");
+        money.spend(pledge, 7, "budgetLine", "Abogado");
+        money.spend(pledge, 1);
+        String lines = money.path() + "/funding/budget-lines";
+
+        JsonNode ofCouncil = money.api.get(beans.getBean(CreationScene.class).chair(money.stage), lines);
+
+        assertThat(money.get(lines).findValuesAsString("operations")).containsExactly("30", "7", "1");
+        assertThat(ofCouncil.findValuesAsString("operations")).containsExactly("30", "8");
+        assertThat(ofCouncil.toString()).doesNotContain("Abogado");
     }
 
     private long deadlines(String pledge) {

@@ -28,7 +28,7 @@ final class MarkedProjects {
                     IntStream.rangeClosed(1, 9).mapToObj(it -> "advisor" + it))
             .flatMap(it -> it)
             .toList();
-    private static final String[] EXPENSE = {"concept", "payee", "contractNumber", "invoiceNumber", "budgetLine"};
+    private static final String[] EXPENSE = {"concept", "payee", "contractNumber", "invoiceNumber"};
     private static final int MAX_STEPS = 20;
 
     private final MarkedRecords records;

@@ -60,15 +60,15 @@ class ProjectMoneyTest extends ProjectJourney {
     @Test
     void anExpenseIsChargedToTheChosenSourceFromTheInitiative() {
         String id = propose(Map.of("screeningCost", of(5_000_000)));
-        String contribution = contribute(id, "Fundación Semilla", 900_000);
+        String contribution = contribute(id, "Fundación Semilla", 2_400_000);
         String form = "/initiatives/" + initiative + "/expenses/new";
         assertThat(page("director", form)).contains("No hay aportes ni proyectos con saldo");
         next(id, "decide-gate");
-        receive(contribution, 900_000).must(200);
+        receive(contribution, 2_400_000).must(200);
 
         submitExpense(302, "project:" + id, "1,5 millones", today());
         submitExpense(302, "contribution:" + contribution, "$ 500 mil", today());
-        submitExpense(409, "contribution:" + contribution, "500 mil", today());
+        submitExpense(409, "contribution:" + contribution, "2 millones", today());
         submitExpense(422, "project:" + id, "5 USD", today());
         submitExpense(422, "project:" + UUID.randomUUID(), "5", today());
 

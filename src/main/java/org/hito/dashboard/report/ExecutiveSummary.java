@@ -76,7 +76,7 @@ public record ExecutiveSummary(
 
     /** The spending of the year. */
     public List<BudgetLineTotal> budgetLines() {
-        return YearFunds.budgetLines(lines.stream().map(this::fundsOf).toList());
+        return BudgetLineTotal.sum(lines.stream().flatMap(it -> fundsOf(it).budgetLines().stream()));
     }
 
     /** By currency, the pledges that cover no need. They explain why the total gap exceeds the need less the pledges. */

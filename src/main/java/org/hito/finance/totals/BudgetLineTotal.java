@@ -1,12 +1,17 @@
 package org.hito.finance.totals;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.organisation.register.Plain;
 import org.hito.platform.PlainName;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +20,7 @@ import org.springframework.util.StringUtils;
 /**
  * The expenses of one budget line in one currency.
  *
- * @param budgetLine null for the expenses that name none
+ * @param budgetLine null for all other expenses
  */
 public record BudgetLineTotal(
         @Nullable String budgetLine, String currency, BigDecimal operations, BigDecimal projects) {
@@ -25,22 +30,32 @@ public record BudgetLineTotal(
         projects = Plain.number(projects);
     }
 
-    /** Lines that differ only in case, accents or spacing are one. The largest comes first. */
-    static List<BudgetLineTotal> of(Collection<MovementSum> sums) {
-        Map<List<String>, BudgetLineTotal> lines = new HashMap<>();
-        for (MovementSum it : sums) {
-            if (!it.receipt()) {
-                String name = StringUtils.hasText(it.budgetLine()) ? it.budgetLine() : null;
-                lines.merge(
-                        List.of(it.currency(), PlainName.of(Objects.toString(name, ""))),
-                        new BudgetLineTotal(
-                                name,
-                                it.currency(),
-                                it.ofProject() ? BigDecimal.ZERO : it.amount(),
-                                it.ofProject() ? it.amount() : BigDecimal.ZERO),
-                        BudgetLineTotal::plus);
-            }
+    /** A line with only one expense would show that expense, so it is named only to those who may read it. */
+    static List<BudgetLineTotal> of(Collection<MovementSum> sums, BooleanSupplier readsEntries) {
+        Collection<List<MovementSum>> cells = sums.stream()
+                .filter(it -> !it.receipt())
+                .collect(Collectors.groupingBy(it -> List.of(it.line(), it.ofProject()), LinkedHashMap::new, Collectors.toList()))
+                .values();
+        List<BudgetLineTotal> lines = new ArrayList<>();
+        for (List<MovementSum> cell : cells) {
+            MovementSum first = cell.get(0);
+            boolean named = StringUtils.hasText(first.budgetLine())
+                    && (cell.size() > 1 || first.entries() > 1 || readsEntries.getAsBoolean());
+            BigDecimal amount = cell.stream().map(MovementSum::amount).reduce(BigDecimal.ZERO, BigDecimal::add);
+            lines.add(new BudgetLineTotal(
+                    named ? first.budgetLine() : null,
+                    first.currency(),
+                    first.ofProject() ? BigDecimal.ZERO : amount,
+                    first.ofProject() ? amount : BigDecimal.ZERO));
         }
+        return sum(lines.stream());
+    }
+
+    /** Adds up the lines that differ only in case, accents or spacing. The largest comes first. */
+    public static List<BudgetLineTotal> sum(Stream<BudgetLineTotal> all) {
+        Map<List<String>, BudgetLineTotal> lines = new HashMap<>();
+        all.forEach(it -> lines.merge(
+                List.of(it.currency, PlainName.of(Objects.toString(it.budgetLine, ""))), it, BudgetLineTotal::plus));
         return lines.values().stream()
                 .sorted(Comparator.comparing(BudgetLineTotal::currency)
                         .thenComparing(it -> it.operations.add(it.projects).negate())

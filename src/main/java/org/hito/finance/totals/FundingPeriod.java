@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.finance.contribution.Contribution;
@@ -31,14 +32,18 @@ public record FundingPeriod(
         SortedSet<Integer> years,
         boolean planned) {
 
-    /** @param need for the period */
+    /**
+     * @param need for the period
+     * @param readsEntries whether the reader may read single expenses
+     */
     static FundingPeriod of(
             @Nullable Integer year,
             @Nullable ResourcePlan need,
             boolean planned,
             List<Contribution> pledges,
             List<MovementSum> movements,
-            LocalDate today) {
+            LocalDate today,
+ BooleanSupplier readsEntries) {
         Map<UUID, List<MovementSum>> receipts = movements.stream()
                 .filter(MovementSum::receipt)
                 .collect(Collectors.groupingBy(it -> Objects.requireNonNull(it.contribution())));
@@ -59,8 +64,7 @@ public record FundingPeriod(
                 year,
                 totals.all(need),
                 BudgetLineTotal.of(movements.stream()
-                        .filter(it -> totals.covers(it.year()))
-                        .toList()),
+                        .filter(it -> totals.covers(it.year())).toList(), readsEntries),
                 totals.years,
                 planned);
     }

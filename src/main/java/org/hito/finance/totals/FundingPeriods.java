@@ -11,6 +11,10 @@ import java.util.stream.Collectors;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ResourcePlan;
 import org.hito.finance.ledger.Spendings;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
+import org.hito.initiative.Team;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
@@ -18,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Sums the money of initiatives by calendar year, with a fixed number of queries. The caller checks who may read it. */
+/** Sums the money of initiatives by calendar year, with a fixed number of queries. The caller checks who may see them. */
 @Component
 public class FundingPeriods {
 
@@ -26,12 +30,16 @@ public class FundingPeriods {
     private final ApprovedBudgets budgets;
     private final JdbcClient jdbc;
     private final CommunityCalendar calendar;
+    private final Team team;
+    private final People people;
 
-    FundingPeriods(FundingSummaries summaries, ApprovedBudgets budgets, JdbcClient jdbc, CommunityCalendar calendar) {
+    FundingPeriods(FundingSummaries summaries, ApprovedBudgets budgets, JdbcClient jdbc, CommunityCalendar calendar, Team team, People people) {
         this.summaries = summaries;
         this.budgets = budgets;
         this.jdbc = jdbc;
         this.calendar = calendar;
+        this.team = team;
+        this.people = people;
     }
 
     /** @param year null for all years */
@@ -57,7 +65,14 @@ public class FundingPeriods {
                                 approved.containsKey(it),
                                 pledges.getOrDefault(it, List.of()),
                                 movements.getOrDefault(it, List.of()),
-                                calendar.today())));
+                                calendar.today(),
+ () -> readsEntries(it))));
+    }
+
+    private boolean readsEntries(UUID initiative) {
+        PersonView person = people.current();
+        return person.has(Role.AUDITOR)
+                || team.membershipsOf(person.id()).stream().anyMatch(it -> it.initiative().equals(initiative));
     }
 
     private static @Nullable ResourcePlan annualNeed(@Nullable BigDecimal approved, @Nullable ResourcePlan plan) {
@@ -72,7 +87,7 @@ public class FundingPeriods {
                 .sql(
                         """
                         SELECT initiative, contribution, project IS NOT NULL AS of_project, kind, extract(year FROM day)::int AS year,
-                          currency, budget_line, sum(amount) AS amount
+                          currency, budget_line, sum(amount) AS amount, count(*) AS entries
                         FROM finance_movement WHERE initiative = ANY (CAST((SELECT ?) AS uuid[]))
                         GROUP BY 1, 2, 3, 4, 5, 6, 7 ORDER BY budget_line COLLATE "C"
                         """)

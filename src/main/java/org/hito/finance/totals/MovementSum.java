@@ -1,8 +1,11 @@
 package org.hito.finance.totals;
 
 import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.hito.finance.ledger.Movement;
+import org.hito.platform.PlainName;
 import org.jspecify.annotations.Nullable;
 
 /** The sum of the entries that agree in all other components. */
@@ -14,10 +17,16 @@ record MovementSum(
         int year,
         String currency,
         @Nullable String budgetLine,
-        BigDecimal amount) {
+        BigDecimal amount,
+ int entries) {
 
     boolean receipt() {
         return kind == Movement.Kind.RECEIVED;
+    }
+
+    /** What names a budget line in the totals. */
+    List<String> line() {
+        return List.of(currency, PlainName.of(Objects.toString(budgetLine, "")));
     }
 
     Sum sum() {

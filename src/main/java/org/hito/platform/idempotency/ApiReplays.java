@@ -4,6 +4,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import org.hito.platform.ApiWarning;
+import org.hito.platform.Doubts;
 import org.hito.platform.Secret;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
@@ -24,6 +26,7 @@ import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Stores an API response without its secrets before it is sent, and writes it again for a retry. */
 @ControllerAdvice
@@ -65,6 +68,9 @@ class ApiReplays implements ResponseBodyAdvice<Object> {
                 JsonNode stored = body == null
                         ? null
                         : IdempotencyKeys.EXACT_JSON.readTree(withoutSecrets.writeValueAsBytes(body));
+                if (stored instanceof ObjectNode object && !Doubts.raised().isEmpty()) {
+                    Doubts.raised().forEach(it -> object.withArrayProperty(ApiWarning.FIELD).add(withoutSecrets.<JsonNode>valueToTree(it)));
+                }
                 String location = response.getHeaders().getFirst(HttpHeaders.LOCATION);
                 requests.succeeded(keyed, new StoredResponse(status, location, stored, true));
             }

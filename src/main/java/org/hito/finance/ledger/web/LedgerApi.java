@@ -1,6 +1,5 @@
 package org.hito.finance.ledger.web;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.annulment.Annulment;
@@ -24,13 +23,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 @RequestMapping("/api")
 class LedgerApi {
-
-    /**
-     * @param annulment why it was annulled and which entry replaces it, or null
-     * @param replaces the annulled entry that this one corrects, or null
-     */
-    record LedgerEntryDetail(
-            @JsonUnwrapped LedgerEntryJson entry, @Nullable Annulment annulment, @Nullable UUID replaces) {}
 
     private final LedgerEntries entries;
     private final InitiativeAccess access;
@@ -64,10 +56,10 @@ class LedgerApi {
 
     @GetMapping("/movements/{id}")
     @Operation(summary = "Read a receipt or an expense, with its correction or annulment")
-    LedgerEntryDetail movement(@PathVariable String id) {
+    LedgerEntryJson movement(@PathVariable String id) {
         LedgerEntry entry = entries.readable(Ids.of(id, LedgerEntries.NOT_FOUND));
-        return new LedgerEntryDetail(
-                LedgerEntryJson.of(entry),
+        return LedgerEntryJson.of(
+                entry,
                 annulments.find(LedgerEntry.TYPE, entry.id()).orElse(null),
                 annulments.replacedBy(entry.id()).map(Annulment::id).orElse(null));
     }

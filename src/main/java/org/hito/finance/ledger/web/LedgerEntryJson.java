@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import org.hito.annulment.Annulment;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.Movement;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param cash false for a contribution in kind, whose amount is its value
  * @param purpose what a shared expense was for
  * @param evidence ids of documents
+ * @param annulment why it was annulled and which entry replaces it; not in lists
+ * @param replaces the annulled entry that this one corrects; not in lists
  */
 @Schema(name = "LedgerEntry")
 record LedgerEntryJson(
@@ -39,9 +42,15 @@ record LedgerEntryJson(
         @Nullable String purpose,
         List<String> evidence,
         Instant recordedAt,
-        boolean annulled) {
+        boolean annulled,
+ @Nullable Annulment annulment,
+ @Nullable UUID replaces) {
 
     static LedgerEntryJson of(LedgerEntry it) {
+        return of(it, null, null);
+    }
+
+    static LedgerEntryJson of(LedgerEntry it, @Nullable Annulment annulment, @Nullable UUID replaces) {
         return new LedgerEntryJson(
                 it.id(),
                 it.kind(),
@@ -61,6 +70,6 @@ record LedgerEntryJson(
                 it.category(),
                 it.evidence(),
                 it.recordedAt(),
-                it.annulled());
+                it.annulled(), annulment, replaces);
     }
 }
