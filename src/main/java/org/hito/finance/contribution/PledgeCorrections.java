@@ -160,6 +160,9 @@ class PledgeCorrections implements Correctable<Contribution> {
                     .isBefore(pledgedOn));
             doubts.checkDate(pledgedOn);
         }
+        if (terms.due() != null && !terms.due().equals(before.due())) {
+            doubts.checkDate(terms.due());
+        }
         if (terms.amount().compareTo(before.writtenOff()) < 0) {
             throw new StateMoved("problem.contribution-below-write-off", before.writtenOff(), before.currency());
         }
