@@ -48,7 +48,7 @@ public final class AdministratorReset {
         PasswordChange.Link link =
                 new PasswordChange.Link(SecretToken.random(), clock.instant().plus(LIFETIME));
         return Objects.requireNonNull(transaction.execute(status -> {
-            link.store(jdbc, administrator.id());
+            link.store(jdbc, administrator.id(), false);
             int passkeys = jdbc.sql("DELETE FROM passkey WHERE person = ?")
                     .param(administrator.id())
                     .update();

@@ -84,10 +84,10 @@ public class PasswordChange {
         }
 
         /** Replaces the person's earlier link. */
-        void store(JdbcClient jdbc, UUID person) {
+        void store(JdbcClient jdbc, UUID person, boolean delayed) {
             jdbc.sql("DELETE FROM password_link WHERE person = ?").param(person).update();
-            jdbc.sql("INSERT INTO password_link (hash, person, expires_at) VALUES (?, ?, ?)")
-                    .params(SecretToken.hash(token), person, PeopleQueries.utc(expiresAt))
+            jdbc.sql("INSERT INTO password_link (hash, person, expires_at, delayed) VALUES (?, ?, ?, ?)")
+                    .params(SecretToken.hash(token), person, PeopleQueries.utc(expiresAt), delayed)
                     .update();
         }
     }
@@ -130,12 +130,7 @@ public class PasswordChange {
     private Link link(Person person, String event, boolean delayed) {
         Link link = new Link(SecretToken.random(), clock.instant().plus(settings.linkLifetime()));
         transaction.executeWithoutResult(status -> {
-            link.store(jdbc, person.id);
-            if (delayed) {
-                jdbc.sql("UPDATE password_link SET delayed = true WHERE person = ?")
-                        .param(person.id)
-                        .update();
-            }
+            link.store(jdbc, person.id, delayed);
             trail.record(PeopleRegister.entry(event, person));
         });
         return link;

@@ -39,17 +39,12 @@ public class Naming implements SubjectLoader<DirectedInitiative> {
         this.team = team;
     }
 
-    /** Who directs is told to everybody who knows the initiative, be it by name alone. */
-    public Initiative visible(UUID id) {
-        return access.known(id);
-    }
-
     @Override
     public DirectedInitiative find(Target target) {
         if (!target.hasId()) {
             throw new BadInput("problem.form-needs-initiative");
         }
-        return new DirectedInitiative(visible(target.id("problem.initiative-not-found")));
+        return new DirectedInitiative(access.known(target.id("problem.initiative-not-found")));
     }
 
     @Override

@@ -2,7 +2,7 @@ package org.hito.creation.direction.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import org.hito.creation.direction.DirectedInitiative;
-import org.hito.creation.direction.Naming;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Ids;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -14,17 +14,17 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/initiatives/{id}/direction")
 class DirectionApi {
 
-    private final Naming naming;
+    private final InitiativeAccess access;
     private final DirectionViews views;
 
-    DirectionApi(Naming naming, DirectionViews views) {
-        this.naming = naming;
+    DirectionApi(InitiativeAccess access, DirectionViews views) {
+        this.access = access;
         this.views = views;
     }
 
     @GetMapping
     @Operation(summary = "Read who directs an initiative")
     DirectionJson direction(@PathVariable String id) {
-        return views.view(new DirectedInitiative(naming.visible(Ids.ofInitiative(id))));
+        return views.view(new DirectedInitiative(access.known(Ids.ofInitiative(id))));
     }
 }

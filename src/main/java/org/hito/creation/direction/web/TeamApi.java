@@ -1,8 +1,8 @@
 package org.hito.creation.direction.web;
 
 import io.swagger.v3.oas.annotations.Operation;
-import org.hito.creation.direction.Naming;
 import org.hito.creation.direction.TeamRoster;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
@@ -16,11 +16,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class TeamApi {
 
-    private final Naming naming;
+    private final InitiativeAccess access;
     private final TeamRoster roster;
 
-    TeamApi(Naming naming, TeamRoster roster) {
-        this.naming = naming;
+    TeamApi(InitiativeAccess access, TeamRoster roster) {
+        this.access = access;
         this.roster = roster;
     }
 
@@ -31,7 +31,7 @@ class TeamApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         return PageOf.of(
-                roster.of(naming.visible(Ids.ofInitiative(id))),
+                roster.of(access.known(Ids.ofInitiative(id))),
                 after,
                 PageLimit.of(limit),
                 it -> it.role() + "." + it.person());
