@@ -18,6 +18,7 @@
             "organisation",
             "organisation :: *",
             "platform",
+            "spreadsheet :: *",
             "workflow",
             "workflow :: *"
         })

@@ -46,4 +46,14 @@ public class Doubts {
         Object all = request == null ? null : request.getAttribute(ATTRIBUTE, RequestAttributes.SCOPE_REQUEST);
         return all == null ? List.of() : (List<ApiWarning>) all;
     }
+
+    /** Returns the doubts so far and forgets them, so that a request with many records can report them for each one. */
+    public static List<ApiWarning> take() {
+        List<ApiWarning> all = raised();
+        RequestAttributes request = RequestContextHolder.getRequestAttributes();
+        if (request != null) {
+            request.removeAttribute(ATTRIBUTE, RequestAttributes.SCOPE_REQUEST);
+        }
+        return all;
+    }
 }

@@ -10,6 +10,7 @@ import org.hito.audit.record.SearchScope;
 import org.hito.form.FieldError;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Answers;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The projects that contributions can be for; told by whoever runs projects. What changes is locked first, the
@@ -22,6 +23,12 @@ public interface FundedProjects {
 
     /** Of those that have not ended. */
     Map<UUID, String> open(UUID initiative);
+
+    /** References by id, of all projects of the initiative. */
+    Map<UUID, String> references(UUID initiative);
+
+    /** Runs the command {@code record-spending} with these answers, as the current user. */
+    void recordExpense(UUID project, ObjectNode answers);
 
     boolean knows(UUID project);
 

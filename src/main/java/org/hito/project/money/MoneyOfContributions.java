@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.audit.record.SearchScope;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.Contributions;
@@ -24,7 +25,9 @@ import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.ProjectRepository;
 import org.hito.project.register.Projects;
 import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormCommands;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What the gates of a project say about the contributions to it: its row is locked before theirs. */
 @Component
@@ -39,6 +42,7 @@ class MoneyOfContributions implements FundedProjects {
     private final NoMoneyToFirms noMoneyToFirms;
     private final ExpenseRules rules;
     private final ProjectAccess access;
+    private final FormCommands commands;
 
     MoneyOfContributions(
             Projects projects,
@@ -49,7 +53,7 @@ class MoneyOfContributions implements FundedProjects {
             CommunityCalendar calendar,
             NoMoneyToFirms noMoneyToFirms,
             ExpenseRules rules,
-            ProjectAccess access) {
+            ProjectAccess access, FormCommands commands) {
         this.projects = projects;
         this.repository = repository;
         this.contributions = contributions;
@@ -59,6 +63,7 @@ class MoneyOfContributions implements FundedProjects {
         this.noMoneyToFirms = noMoneyToFirms;
         this.rules = rules;
         this.access = access;
+        this.commands = commands;
     }
 
     @Override
@@ -71,6 +76,18 @@ class MoneyOfContributions implements FundedProjects {
         Map<UUID, String> open = new HashMap<>(of(initiative));
         open.keySet().retainAll(projects.running(initiative));
         return open;
+    }
+
+    @Override
+    public Map<UUID, String> references(UUID initiative) {
+        return of(initiative).keySet().stream()
+                .map(projects::get)
+                .collect(Collectors.toMap(Project::id, Project::reference));
+    }
+
+    @Override
+    public void recordExpense(UUID project, ObjectNode answers) {
+        commands.submit(RecordSpending.class, project, answers);
     }
 
     @Override

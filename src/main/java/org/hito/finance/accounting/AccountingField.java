@@ -1,0 +1,38 @@
+package org.hito.finance.accounting;
+
+import org.hito.spreadsheet.mapping.ImportField;
+
+/** What a column of an accounting file can hold. Its headings are the texts {@code AccountingField.<NAME>.also}. */
+public enum AccountingField {
+    DAY,
+    TYPE,
+    AMOUNT,
+    INCOME,
+    EXPENSE,
+    DEBIT,
+    CREDIT,
+    CURRENCY,
+    /** By name or by tax id. A file may have a column for each. */
+    CONTRIBUTOR,
+    PURPOSE,
+    PROJECT,
+    CONCEPT,
+    PAYEE,
+    /** The contributor of a receipt, or the payee of an expense. */
+    THIRD_PARTY,
+    /** Of the third party. It is that of the contributor in a file that names neither third parties nor payees. */
+    TAX_ID,
+    INVOICE,
+    CONTRACT,
+    BUDGET_LINE,
+    CATEGORY;
+
+    ImportField field() {
+        return switch (this) {
+            case DAY -> ImportField.of(this, ImportField.Type.DATE).asRequired();
+            case AMOUNT, INCOME, EXPENSE, DEBIT, CREDIT -> ImportField.of(this, ImportField.Type.NUMBER);
+            case CONTRIBUTOR -> ImportField.of(this, ImportField.Type.TEXT).asRepeatable();
+            default -> ImportField.of(this, ImportField.Type.TEXT);
+        };
+    }
+}

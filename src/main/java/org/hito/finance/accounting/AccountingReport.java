@@ -1,0 +1,56 @@
+package org.hito.finance.accounting;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.platform.ApiWarning;
+import org.hito.spreadsheet.mapping.ImportWarning;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How an accounting file compares with the ledger: what a confirmation would do, or what it has done.
+ *
+ * @param id of the upload
+ * @param digest identifies the new rows and their doubts
+ * @param added the number of entries that were recorded; 0 in a preview
+ * @param rows in the order of the file
+ * @param missing the entries that the file lacks, within its dates and of the kinds that it contains
+ */
+public record AccountingReport(
+        UUID id, String digest, int added, List<ReportedRow> rows, List<LedgerSide> missing, List<ImportWarning> warnings) {
+
+    public enum RowOutcome {
+        NEW,
+        RECORDED,
+        DIFFERENT,
+        REFUSED,
+        INVALID
+    }
+
+    /** An entry of the ledger. */
+    public record LedgerSide(UUID id, EntryValues values) {}
+
+    /**
+     * @param values null if the row is invalid
+     * @param entry the entry that the row matches, or null
+     * @param differences the fields in which that entry differs
+     * @param problem why the row is invalid or refused, or null
+     */
+    public record ReportedRow(
+            int row,
+            RowOutcome outcome,
+            @Nullable EntryValues values,
+            @Nullable LedgerSide entry,
+            List<AccountingField> differences,
+            @Nullable String problem,
+            List<ApiWarning> doubts) {}
+
+    public List<ReportedRow> with(RowOutcome outcome) {
+        return rows.stream().filter(it -> it.outcome() == outcome).toList();
+    }
+
+    /** Whether nothing is left to look at once the new rows are recorded. */
+    boolean reconciled() {
+        return missing.isEmpty()
+                && rows.stream().allMatch(it -> it.outcome() == RowOutcome.NEW || it.outcome() == RowOutcome.RECORDED);
+    }
+}

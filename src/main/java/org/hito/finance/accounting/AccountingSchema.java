@@ -1,0 +1,140 @@
+package org.hito.finance.accounting;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.hito.finance.ledger.Spendings;
+import org.hito.spreadsheet.mapping.ImportSchema;
+import org.hito.spreadsheet.mapping.ImportTarget;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.mapping.Vocabulary;
+import org.hito.spreadsheet.table.Cell;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+
+/** The columns of an accounting file, and the questions about what the file leaves open. */
+final class AccountingSchema implements ImportSchema {
+
+    /** The contribution for rows that name no source. */
+    static final String CONTRIBUTION = "contribution";
+
+    /** What the rows of a file without a type column are. */
+    static final String AMOUNTS = "amounts";
+
+    /** Whether a debit is a receipt or an expense. That depends on the account from which the file was exported. */
+    static final String DEBIT = "debit";
+
+    static final String SIGNED = "SIGNED";
+
+    private static final List<Set<AccountingField>> LAYOUTS = List.of(
+            Set.of(AccountingField.AMOUNT),
+            Set.of(AccountingField.INCOME, AccountingField.EXPENSE),
+            Set.of(AccountingField.DEBIT, AccountingField.CREDIT));
+
+    private final Sources sources;
+    private final ImportTarget target;
+    private final Vocabulary<EntrySide> sides;
+    private final Vocabulary<ExpenseCategory> categories;
+
+    AccountingSchema(MessageSource texts, Sources sources) {
+        this.sources = sources;
+        this.target = new ImportTarget(
+                "movements",
+                Message.of("ledger.title"),
+                Stream.of(AccountingField.values()).map(AccountingField::field).toList(),
+                Vocabulary.of(texts, AccountingField.class).map(AccountingField::name));
+        this.sides = Vocabulary.of(texts, EntrySide.class);
+        this.categories = Vocabulary.of(texts, ExpenseCategory.class);
+    }
+
+    Sources sources() {
+        return sources;
+    }
+
+    @Nullable EntrySide side(String written) {
+        return sides.find(written);
+    }
+
+    @Nullable ExpenseCategory category(String written) {
+        return categories.find(written);
+    }
+
+    @Override
+    public List<ImportTarget> targets() {
+        return List.of(target);
+    }
+
+    @Override
+    public List<Message> problems(MappedSheet sheet) {
+        long layouts = LAYOUTS.stream()
+                .filter(layout -> layout.stream().anyMatch(it -> sheet.has(it.name())))
+                .count();
+        return layouts == 1 ? List.of() : List.of(Message.of("accounting.problem.amount-columns"));
+    }
+
+    @Override
+    public List<Question> questions(MappedSheet sheet) {
+        List<Question> questions = new ArrayList<>();
+        if (sheet.has(AccountingField.AMOUNT.name()) && !sheet.has(AccountingField.TYPE.name())) {
+            questions.add(amounts(sheet));
+        }
+        if (hasDebits(sheet)) {
+            questions.add(question(sheet, DEBIT, "RECEIVED", "SPENT"));
+        }
+        if (!sheet.has(AccountingField.CONTRIBUTOR.name()) && !sources.pledges().isEmpty()) {
+            List<Question.Option> options = new ArrayList<>();
+            sources.pledges()
+                    .forEach(it -> options.add(new Question.Option(it.id().toString(), Message.text(it.label()))));
+            options.add(new Question.Option("NONE", Message.of("accounting.question.contribution.NONE")));
+            questions.add(Question.of(
+                    CONTRIBUTION, Message.of("accounting.question.contribution"), options, sheet.answers()));
+        }
+        return questions;
+    }
+
+    /** Without an answer, the API reads a column that has negative numbers as signed. */
+    private static Question amounts(MappedSheet sheet) {
+        Question asked = question(sheet, AMOUNTS, SIGNED, "RECEIVED", "SPENT");
+        Remark assumption = Remark.of("SIGNS_ASSUMED", Message.of("accounting.warning.signs-assumed"));
+        return hasNegatives(sheet)
+                ? new Question(asked.key(), asked.text(), asked.options(), asked.answer(), assumption)
+                : asked;
+    }
+
+    static boolean hasNegatives(MappedSheet sheet) {
+        String field = AccountingField.AMOUNT.name();
+        return sheet.sheet().lines().stream()
+                .map(it -> sheet.numbers(field)
+                        .read(sheet.cell(it, field), Spendings.CURRENCY)
+                        .value())
+                .anyMatch(it -> it != null && it.signum() < 0);
+    }
+
+    private boolean hasDebits(MappedSheet sheet) {
+        return sheet.has(AccountingField.DEBIT.name())
+                || sheet.has(AccountingField.CREDIT.name())
+                || (sheet.has(AccountingField.AMOUNT.name())
+                        && cells(sheet, AccountingField.TYPE)
+                                .map(it -> side(it.text()))
+                                .anyMatch(it -> it == EntrySide.DEBIT || it == EntrySide.CREDIT));
+    }
+
+    private static Stream<Cell> cells(MappedSheet sheet, AccountingField field) {
+        return sheet.sheet().lines().stream().map(it -> sheet.cell(it, field.name()));
+    }
+
+    private static Question question(MappedSheet sheet, String key, String... options) {
+        String text = "accounting.question." + key;
+        return Question.of(
+                key,
+                Message.of(text),
+                Stream.of(options)
+                        .map(it -> new Question.Option(it, Message.of(text + "." + it)))
+                        .toList(),
+                sheet.answers());
+    }
+}

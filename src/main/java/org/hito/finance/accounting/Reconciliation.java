@@ -1,0 +1,215 @@
+package org.hito.finance.accounting;
+
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.hito.finance.ledger.Movement;
+import org.hito.platform.PlainName;
+
+/**
+ * Pairs the rows of a file with the entries of the ledger. Each row and each entry is in at most one pair, so two equal payments need
+ * two entries. The rules are applied from the strictest to the loosest, and the order of the rows does not matter.
+ */
+final class Reconciliation {
+
+    /** The books and Hito may date one payment differently. Weekly payments are further apart than this. */
+    private static final int NEAR_DAYS = 5;
+
+    /**
+     * An entry that is not annulled.
+     *
+     * @param earlier its values before each correction
+     */
+    record Recorded(UUID id, EntryValues values, List<EntryValues> earlier) {}
+
+    /** @param differences empty if the row is already recorded */
+    record Match(Recorded entry, List<AccountingField> differences) {}
+
+    /** The values of a row or an entry, with their texts prepared for comparison. */
+    private record Facts(EntryValues values, String concept, Set<String> payee, String invoice) {
+
+        static Facts of(EntryValues it) {
+            return new Facts(
+                    it,
+                    PlainName.of(it.concept()),
+                    it.payee().isEmpty()
+                            ? Set.of()
+                            : Set.copyOf(List.of(PlainName.withoutLegalForm(it.payee()).split(" "))),
+                    code(it.invoiceNumber()));
+        }
+
+        boolean payeeFits(Facts other) {
+            return payee.containsAll(other.payee) || other.payee.containsAll(payee);
+        }
+
+        boolean invoiceFits(Facts other) {
+            return invoice.isEmpty() || other.invoice.isEmpty() || invoice.equals(other.invoice);
+        }
+
+        boolean sameTexts(Facts other) {
+            return concept.equals(other.concept) && payee.equals(other.payee) && invoice.equals(other.invoice);
+        }
+
+        boolean sameInvoice(Facts other) {
+            return !invoice.isEmpty() && invoice.equals(other.invoice) && payeeFits(other);
+        }
+
+        /** People word a concept differently from the books, so only the payee and the invoice tell payments apart. */
+        boolean fits(Facts other) {
+            return invoiceFits(other) && payeeFits(other);
+        }
+
+        boolean resembles(Facts other) {
+            return fits(other) && (concept.equals(other.concept) || (!payee.isEmpty() && !other.payee.isEmpty()));
+        }
+
+        long daysFrom(Facts other) {
+            return Math.abs(ChronoUnit.DAYS.between(values.day(), other.values.day()));
+        }
+    }
+
+    private record Candidate(Recorded entry, Facts facts, boolean corrected) {}
+
+    private final Map<AccountingRow, Facts> open = new LinkedHashMap<>();
+    private final Map<AccountingRow, Match> matches = new HashMap<>();
+    private final Set<UUID> taken = new HashSet<>();
+    private final List<Recorded> entries;
+    private final Set<Movement.Kind> kinds = new HashSet<>();
+    private final NavigableSet<LocalDate> days = new TreeSet<>();
+
+    Reconciliation(List<AccountingRow> rows, List<Recorded> recorded) {
+        rows.stream()
+                .sorted(Comparator.comparing(AccountingRow::values, EntryValues.ORDER))
+                .forEach(it -> {
+                    open.put(it, Facts.of(it.values()));
+                    kinds.add(it.values().kind());
+                    days.add(it.values().day());
+                });
+        entries = recorded.stream()
+                .sorted(Comparator.comparing(Recorded::values, EntryValues.ORDER)
+                        .thenComparing(Recorded::id))
+                .toList();
+        List<Candidate> current = entries.stream()
+                .map(it -> new Candidate(it, Facts.of(it.values()), false))
+                .toList();
+        List<Candidate> earlier = entries.stream()
+                .flatMap(entry -> entry.earlier().stream().map(it -> new Candidate(entry, Facts.of(it), true)))
+                .toList();
+
+        Function<Facts, Object> payment = it -> List.of(it.values.day(), it.values.amount());
+        List<BiPredicate<Facts, Facts>> samePayment =
+                List.of(Facts::sameTexts, Facts::sameInvoice, Facts::resembles, Facts::fits);
+        for (BiPredicate<Facts, Facts> rule : samePayment) {
+            pair(current, payment, rule);
+            pair(earlier, payment, rule);
+        }
+        // An earlier instalment of an invoice lies outside the file's dates.
+        pair(
+                current,
+                Facts::invoice,
+                (row, entry) -> row.sameInvoice(entry) && (covers(entry.values) || row.daysFrom(entry) <= NEAR_DAYS));
+        pair(current, it -> it.values.day(), Facts::resembles);
+        pair(current, it -> it.values.amount(), (row, entry) -> row.fits(entry) && row.daysFrom(entry) <= NEAR_DAYS);
+    }
+
+    /** The rows without an entry, in the order in which they are to be recorded. */
+    List<AccountingRow> newRows() {
+        return List.copyOf(open.keySet());
+    }
+
+    Map<AccountingRow, Match> matches() {
+        return matches;
+    }
+
+    /** The entries without a row, within the dates of the file and of the kinds that it contains. */
+    List<Recorded> missing() {
+        return entries.stream()
+                .filter(it -> !taken.contains(it.id()) && covers(it.values()))
+                .toList();
+    }
+
+    private boolean covers(EntryValues entry) {
+        return kinds.contains(entry.kind()) && days.floor(entry.day()) != null && days.ceiling(entry.day()) != null;
+    }
+
+    /** A row that names only a project also matches an expense that somebody charged to one of the project's contributions. */
+    private void pair(List<Candidate> candidates, Function<Facts, Object> key, BiPredicate<Facts, Facts> rule) {
+        pair(candidates, key, rule, it -> Arrays.asList(it.contribution(), it.project()));
+        pair(
+                candidates,
+                key,
+                (row, entry) -> row.values.contribution() == null && rule.test(row, entry),
+                it -> Arrays.asList(it.project(), it.currency()));
+    }
+
+    private void pair(
+            List<Candidate> candidates,
+            Function<Facts, Object> key,
+            BiPredicate<Facts, Facts> rule,
+            Function<EntryValues, Object> source) {
+        Function<Facts, Object> group = it -> List.of(it.values.kind(), source.apply(it.values), key.apply(it));
+        Map<Object, List<Candidate>> groups = candidates.stream()
+                .filter(it -> !taken.contains(it.entry().id()))
+                .collect(Collectors.groupingBy(it -> group.apply(it.facts())));
+        for (AccountingRow row : newRows()) {
+            Facts facts = Objects.requireNonNull(open.get(row));
+            groups.getOrDefault(group.apply(facts), List.of()).stream()
+                    .filter(it -> !taken.contains(it.entry().id()) && rule.test(facts, it.facts()))
+                    .min(Comparator.comparingLong(it -> facts.daysFrom(it.facts())))
+                    .ifPresent(it -> {
+                        open.remove(row);
+                        taken.add(it.entry().id());
+                        matches.put(row, new Match(it.entry(), differences(facts, it)));
+                    });
+        }
+    }
+
+    /** A text that only one side has is no difference, unless a correction has changed it. The same goes for the concept. */
+    private static List<AccountingField> differences(Facts row, Candidate matched) {
+        EntryValues file = row.values;
+        EntryValues hito = matched.entry().values();
+        List<AccountingField> fields = new ArrayList<>();
+        if (!file.day().equals(hito.day())) {
+            fields.add(AccountingField.DAY);
+        }
+        if (file.amount().compareTo(hito.amount()) != 0) {
+            fields.add(AccountingField.AMOUNT);
+        }
+        Map<AccountingField, Function<EntryValues, String>> texts = new EnumMap<>(Map.of(
+                AccountingField.CONCEPT, EntryValues::concept,
+                AccountingField.PAYEE, EntryValues::payee,
+                AccountingField.INVOICE, EntryValues::invoiceNumber,
+                AccountingField.CONTRACT, EntryValues::contractNumber,
+                AccountingField.BUDGET_LINE, EntryValues::budgetLine));
+        texts.forEach((field, text) -> {
+            String inFile = code(text.apply(file));
+            String inHito = code(text.apply(hito));
+            boolean corrected = matched.corrected() && !inHito.equals(code(text.apply(matched.facts().values)));
+            boolean compared = field != AccountingField.CONCEPT && field != AccountingField.PAYEE && !inHito.isEmpty();
+            if (!inFile.isEmpty() && !inFile.equals(inHito) && (corrected || compared)) {
+                fields.add(field);
+            }
+        });
+        return fields;
+    }
+
+    private static String code(String text) {
+        return PlainName.of(text).replace(" ", "");
+    }
+}

@@ -1,0 +1,112 @@
+package org.hito.finance.accounting;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.hito.finance.accounting.AccountingReport.ReportedRow;
+import org.hito.finance.accounting.AccountingReport.RowOutcome;
+import org.hito.finance.contribution.ProjectsFunded;
+import org.hito.finance.contribution.RecordReceipt;
+import org.hito.finance.contribution.SpendContribution;
+import org.hito.finance.ledger.Movement;
+import org.hito.platform.Doubts;
+import org.hito.platform.InvalidData;
+import org.hito.platform.ProblemException;
+import org.hito.platform.ReadOnce;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.workflow.task.FormCommands;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Records a new row with the command that a person would use, so that all its rules apply. */
+@Component
+class RowRecorder {
+
+    private static final Map<String, AccountingField> FIELDS = Map.of(
+            "day", AccountingField.DAY,
+            "spentOn", AccountingField.DAY,
+            "amount", AccountingField.AMOUNT,
+            "concept", AccountingField.CONCEPT,
+            "payee", AccountingField.PAYEE,
+            "invoiceNumber", AccountingField.INVOICE,
+            "contractNumber", AccountingField.CONTRACT,
+            "budgetLine", AccountingField.BUDGET_LINE,
+            "purpose", AccountingField.CATEGORY);
+
+    private final FormCommands commands;
+    private final ProjectsFunded projects;
+    private final MessageSource texts;
+    private final TransactionTemplate savepoint;
+
+    RowRecorder(
+            FormCommands commands,
+            ProjectsFunded projects,
+            MessageSource texts,
+            PlatformTransactionManager transactions) {
+        this.commands = commands;
+        this.projects = projects;
+        this.texts = texts;
+        this.savepoint = new TransactionTemplate(transactions);
+        savepoint.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+    }
+
+    /** A refused row leaves the surrounding transaction usable. */
+    ReportedRow record(AccountingRow row) {
+        // A preview is a GET request, whose reads are cached.
+        ReadOnce.clear();
+        try {
+            savepoint.executeWithoutResult(status -> submit(row));
+            return new ReportedRow(row.number(), RowOutcome.NEW, row.values(), null, List.of(), null, Doubts.take());
+        } catch (ProblemException refusal) {
+            Doubts.take();
+            return new ReportedRow(
+                    row.number(), RowOutcome.REFUSED, row.values(), null, List.of(), reason(refusal), List.of());
+        }
+    }
+
+    private void submit(AccountingRow row) {
+        EntryValues values = row.values();
+        ObjectNode data = JsonNodeFactory.instance
+                .objectNode()
+                .put("amount", values.amount())
+                .put("concept", values.concept())
+                .put("payee", values.payee())
+                .put("invoiceNumber", values.invoiceNumber())
+                .put("contractNumber", values.contractNumber())
+                .put("budgetLine", values.budgetLine());
+        data.removeIf(it -> it.isString() && it.asString().isEmpty());
+        String day = values.day().toString();
+        ExpenseCategory category = row.category();
+        if (category != null) {
+            data.put("spentOn", day).put("purpose", category.name());
+            projects.owner().recordExpense(Objects.requireNonNull(values.project()), data);
+        } else if (values.kind() == Movement.Kind.RECEIVED) {
+            commands.submit(RecordReceipt.class, values.contribution(), data.put("day", day));
+        } else {
+            commands.submit(SpendContribution.class, values.contribution(), data.put("day", day));
+        }
+    }
+
+    private String reason(ProblemException refusal) {
+        if (refusal instanceof InvalidData invalid) {
+            return invalid.errors().stream().map(this::labelled).collect(Collectors.joining(" "));
+        }
+        // An import has no field for the director's reasons.
+        String key = refusal.messageKey().equals("problem.year-closed-grounds")
+                ? "accounting.problem.year-closed"
+                : refusal.messageKey();
+        return texts.getMessage(key, refusal.args(), LocaleContextHolder.getLocale());
+    }
+
+    private String labelled(InvalidData.Error error) {
+        AccountingField field = FIELDS.get(error.field());
+        return field == null ? error.message() : Message.of(field).in(texts) + ": " + error.message();
+    }
+}

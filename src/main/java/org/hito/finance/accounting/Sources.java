@@ -1,0 +1,162 @@
+package org.hito.finance.accounting;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.finance.ledger.Movement;
+import org.hito.finance.ledger.Spendings;
+import org.hito.platform.PlainName;
+import org.hito.platform.TaxId;
+import org.jspecify.annotations.Nullable;
+
+/** The contributions and projects of an initiative, and the rules that find the one that a row names. */
+record Sources(List<Pledge> pledges, List<Project> projects) {
+
+    record Project(UUID id, String name, String reference) {}
+
+    record Pledge(
+            UUID id,
+            String contributor,
+            @Nullable TaxId taxId,
+            String purpose,
+            @Nullable Project project,
+            String currency,
+            boolean cash) {
+
+        /** A tax id matches with or without its check digit, and a name with or without its legal form. */
+        boolean isFrom(String written) {
+            String digits = written.replaceAll("(?i)^nit|[\\s.,:\\p{Pd}]", "");
+            return (taxId != null
+                            && (digits.equals(taxId.digits()) || digits.equals(taxId.digits() + taxId.checkDigit())))
+                    || PlainName.withoutLegalForm(written).equals(PlainName.withoutLegalForm(contributor));
+        }
+
+        String label() {
+            return contributor + " · " + purpose + (project == null ? "" : " · " + project.name());
+        }
+
+        Source source() {
+            return new Source(id, project == null ? null : project.id(), label(), currency);
+        }
+    }
+
+    /** @param contribution null for a project's shared expense */
+    record Source(@Nullable UUID contribution, @Nullable UUID project, String label, String currency) {}
+
+    /**
+     * What a row says about its source. A text is empty if the row does not say it.
+     *
+     * @param contributors names and tax ids of one contributor
+     * @param project null if the file has no such column
+     * @param currencies those that the row may be in
+     */
+    record Named(List<String> contributors, String purpose, @Nullable String project, Set<String> currencies) {}
+
+    Set<String> currencies() {
+        return Stream.concat(Stream.of(Spendings.CURRENCY), pledges.stream().map(Pledge::currency))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    Optional<Pledge> pledge(@Nullable String id) {
+        return pledges.stream().filter(it -> it.id().toString().equals(id)).findFirst();
+    }
+
+    /** @param fallback the contribution for rows that name no source */
+    Source resolve(Movement.Kind kind, Named named, @Nullable Pledge fallback) {
+        String written = named.project();
+        Project project = written == null || written.isEmpty() ? null : project(written);
+        Source source;
+        if (!named.contributors().isEmpty()) {
+            source = pledge(named, project).source();
+        } else if (project != null && kind == Movement.Kind.SPENT) {
+            source = new Source(null, project.id(), project.name(), Spendings.CURRENCY);
+        } else if (fallback != null && (project == null || project.equals(fallback.project()))) {
+            source = fallback.source();
+        } else {
+            throw new RowProblem(
+                    kind == Movement.Kind.SPENT ? "accounting.problem.no-source" : "accounting.problem.no-contributor");
+        }
+        if (!named.currencies().contains(source.currency())) {
+            throw new RowProblem("accounting.problem.currency", source.label(), source.currency());
+        }
+        return source;
+    }
+
+    private Project project(String written) {
+        String plain = PlainName.of(written);
+        List<Project> found = projects.stream()
+                .filter(it -> contains(written, it.reference()))
+                .toList();
+        if (found.isEmpty()) {
+            found = projects.stream()
+                    .filter(it -> PlainName.of(it.name()).equals(plain))
+                    .toList();
+        }
+        if (found.isEmpty()) {
+            throw new RowProblem("accounting.problem.unknown-project", written);
+        }
+        if (found.size() > 1) {
+            throw new RowProblem("accounting.problem.ambiguous-project", written, list(found, Project::reference));
+        }
+        return found.get(0);
+    }
+
+    private Pledge pledge(Named named, @Nullable Project project) {
+        List<Pledge> all = ofContributor(named.contributors());
+        String contributor = all.get(0).contributor();
+        String purpose = named.purpose();
+        List<Pledge> found = all.stream()
+                .filter(it -> project == null || project.equals(it.project()))
+                .filter(it -> purpose.isEmpty() || contains(it.purpose(), purpose))
+                .toList();
+        if (found.isEmpty()) {
+            throw new RowProblem("accounting.problem.no-pledge", contributor, list(all, Pledge::label));
+        }
+        found = prefer(found, it -> PlainName.of(it.purpose()).equals(PlainName.of(purpose)));
+        found = prefer(found, it -> named.currencies().contains(it.currency()));
+        found = prefer(found, Pledge::cash);
+        // An empty cell in a column of projects means the initiative's own operations.
+        found = prefer(found, it -> named.project() != null && it.project() == null);
+        if (found.size() > 1) {
+            throw new RowProblem("accounting.problem.ambiguous-pledge", contributor, list(found, Pledge::label));
+        }
+        return found.get(0);
+    }
+
+    /** One of the texts is enough, because the books may spell a name differently. They must not contradict each other. */
+    private List<Pledge> ofContributor(List<String> texts) {
+        List<List<Pledge>> matches = texts.stream()
+                .map(text -> pledges.stream().filter(it -> it.isFrom(text)).toList())
+                .filter(it -> !it.isEmpty())
+                .toList();
+        if (matches.isEmpty()) {
+            throw new RowProblem("accounting.problem.unknown-contributor", String.join(" · ", texts));
+        }
+        List<Pledge> common = new ArrayList<>(matches.get(0));
+        matches.forEach(common::retainAll);
+        if (common.isEmpty()) {
+            throw new RowProblem("accounting.problem.two-contributors", String.join(" · ", texts));
+        }
+        return common;
+    }
+
+    private static boolean contains(String text, String words) {
+        return (" " + PlainName.of(text) + " ").contains(" " + PlainName.of(words) + " ");
+    }
+
+    private static List<Pledge> prefer(List<Pledge> all, Predicate<Pledge> better) {
+        List<Pledge> preferred = all.stream().filter(better).toList();
+        return preferred.isEmpty() ? all : preferred;
+    }
+
+    private static <T> String list(List<T> items, Function<T, String> label) {
+        return items.stream().map(label).sorted().collect(Collectors.joining("; "));
+    }
+}

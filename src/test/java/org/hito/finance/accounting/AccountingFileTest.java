@@ -1,0 +1,156 @@
+package org.hito.finance.accounting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.platform.TaxId;
+import org.hito.platform.TooLarge;
+import org.hito.project.register.Project;
+import org.hito.spreadsheet.file.SheetReader;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.MessageSource;
+import org.springframework.context.support.ResourceBundleMessageSource;
+
+/** Layouts of accounting files, and the sources that their rows name. */
+class AccountingFileTest {
+
+    private static final MessageSource TEXTS = texts();
+    private static final Sources.Project BRAND = new Sources.Project(UUID.randomUUID(), "Marca", "PR-2026-001");
+    private static final Sources SOURCES = new Sources(
+            List.of(
+                    pledge("Alcaldía", "890905211", "Estudios", null, "COP"),
+                    pledge("Telares S.A.S.", "900123456", "Ferias", null, "COP"),
+                    pledge("Telares S.A.S.", "900123456", "Diseño de marca", BRAND, "COP"),
+                    pledge("BID", "800100200", "Misiones", null, "USD")),
+            List.of(BRAND));
+    private static final String RECEIPT = "RECEIVED 2026-03-13 1500000 Alcaldía · Estudios";
+    private static final String EXPENSE = "SPENT 2026-03-20 250000.5 Alcaldía · Estudios";
+
+    @Test
+    void aTypeColumnWithTitlesBalancesAndTotals() {
+        AccountingFile file = read("""
+                CÁMARA DE COMERCIO;;;;
+                Movimiento de marzo;;;;
+
+                Fecha;Tipo;Aportante;Detalle;Valor
+                01/03/2026;;;Saldo inicial;$ 10,00
+                13/03/2026;Recibo de caja;NIT 890.905.211-1;Saldo final;$ 1.500.000,00
+                ;;;Total ingresos;$ 1.500.000,00
+                20/03/2026;CE;ALCALDIA;Total Energies;$ 250.000,50
+                Total cuenta 111005;;;;$ 1.249.999,50
+                """);
+
+        assertThat(outcomes(file)).containsExactly(RECEIPT, EXPENSE);
+    }
+
+    @Test
+    void separateColumnsAndSignedAmounts() {
+        assertThat(outcomes(read("""
+                        Date,Funder,Memo,Money in,Money out
+                        2026-03-13,Alcaldía,Grant,"1,500,000.00",0
+                        2026-03-20,Alcaldía,Print,-,"(250,000.50)"
+                        """)))
+                .containsExactly(RECEIPT, EXPENSE);
+        assertThat(outcomes(read("Fecha;Fuente;Valor\n13/03/2026;Alcaldía;1500000\n20/03/2026;Alcaldía;-250000,5")))
+                .containsExactly(RECEIPT, EXPENSE);
+    }
+
+    @Test
+    void theMeaningOfADebitIsAskedAndAThirdPartyIsContributorOrPayee() {
+        String text = """
+                Fecha elaboración;Identificación;Nombre del tercero;Débito;Crédito
+                13/03/2026;890905211;MUNICIPIO;1500000;0
+                20/03/2026;900123456;Imprenta;0;250000,5
+                """;
+        String pledge = SOURCES.pledges().get(0).id().toString();
+
+        AccountingFile answered = read(text, Map.of("debit", "RECEIVED", "contribution", pledge));
+
+        assertThat(outcomes(read(text))).containsExactly("open-question", "open-question");
+        assertThat(outcomes(answered)).containsExactly(RECEIPT, EXPENSE);
+        assertThat(answered.rows()).extracting(it -> it.values().payee()).containsExactly("", "Imprenta");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Ingreso;5;Telares;;;              | RECEIVED 2026-03-13 5 Telares S.A.S. · Ferias
+            Ingreso;5;Telares;marca;;         | RECEIVED 2026-03-13 5 Telares S.A.S. · Diseño de marca · Marca
+            Gasto;5;Telares;;pr-2026-001;     | SPENT 2026-03-13 5 Telares S.A.S. · Diseño de marca · Marca
+            Gasto;5;;;MARCA;Pesos             | SPENT 2026-03-13 5 Marca
+            Ingreso;USD 5;BID;;;USD           | RECEIVED 2026-03-13 5 BID · Misiones
+            Ingreso;5;BID;;;COP               | currency
+            Ingreso;USD 5;Alcaldía;;;         | currency
+            Ingreso;5;Alcaldía;;;JPY          | currency
+            Ingreso;5;;;Marca;                | no-contributor
+            Gasto;5;;;;                       | no-source
+            Gasto;5;Nadie;;;                  | unknown-contributor
+            Gasto;5;;;Otro;                   | unknown-project
+            Gasto;5;Alcaldía;;Marca;          | no-pledge
+            Ingreso;-5;Alcaldía;;;            | reversal
+            Traslado;5;Alcaldía;;;            | unknown-type
+            Gasto;0;Alcaldía;;;               | no-amount
+            """)
+    void aRowNamesItsSourceOrHasAProblem(String row, String expected) {
+        assertThat(outcomes(read("Fecha;Tipo;Valor;Aportante;Propósito;Proyecto;Moneda\n13/03/2026;" + row)))
+                .containsExactly(expected);
+    }
+
+    @Test
+    void severalPledgesAreAmbiguousAndAMonthIsNoDay() {
+        assertThat(outcomes(read("""
+                        Fecha;Tipo;Valor;Aportante
+                        13/03/2026;Ingreso;5;Telares
+                        marzo 2026;Ingreso;5;Alcaldía
+                        """)))
+                .containsExactly("ambiguous-pledge", "no-day");
+    }
+
+    @Test
+    void tooManyRowsAreRejected() {
+        assertThatThrownBy(() -> read("Fecha;Ingreso\n" + "13/03/2026;5\n".repeat(AccountingFile.MAX_ROWS + 1)))
+                .isInstanceOf(TooLarge.class);
+    }
+
+    private static List<String> outcomes(AccountingFile file) {
+        return Stream.concat(
+                        file.rows().stream()
+                                .map(AccountingRow::values)
+                                .map(it -> "%s %s %s %s"
+                                        .formatted(it.kind(), it.day(), it.amount().toPlainString(), it.source())),
+                        file.problems().values().stream().map(it -> it.key().replace("accounting.problem.", "")))
+                .toList();
+    }
+
+    private static AccountingFile read(String text) {
+        return read(text, Map.of());
+    }
+
+    private static AccountingFile read(String text, Map<String, String> answers) {
+        Mapping mapping = Mapping.of(
+                new AccountingSchema(TEXTS, SOURCES), List.of(new SheetReader().paste(text)), new Answers(answers));
+        mapping.requireValid(TEXTS);
+        return new AccountingFile(mapping, "Importado");
+    }
+
+    private static Sources.Pledge pledge(
+            String name, String taxId, String purpose, Sources.@Nullable Project project, String currency) {
+        return new Sources.Pledge(UUID.randomUUID(), name, new TaxId(taxId), purpose, project, currency, true);
+    }
+
+    private static MessageSource texts() {
+        ResourceBundleMessageSource texts = new ResourceBundleMessageSource();
+        texts.setBasenames("i18n/accounting", "i18n/import");
+        texts.setDefaultEncoding("UTF-8");
+        texts.setFallbackToSystemLocale(false);
+        return texts;
+    }
+}

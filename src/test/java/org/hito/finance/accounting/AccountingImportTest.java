@@ -1,0 +1,255 @@
+package org.hito.finance.accounting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hito.finance.MoneyScene;
+import org.hito.testing.Answer;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.mock.web.MockMultipartFile;
+import org.springframework.test.web.servlet.request.AbstractMockHttpServletRequestBuilder;
+import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** The accounting import, through its API and its pages. */
+@HitoTest
+class AccountingImportTest {
+
+    private static final String HEADINGS = "Fecha;Tipo;Valor;Concepto;Pagado a;Factura;Aportante;Proyecto\n";
+
+    @Autowired
+    ApplicationContext beans;
+
+    private MoneyScene money;
+    private String pledge;
+    private String imports;
+
+    @BeforeEach
+    void anInitiativeWithAPledge() {
+        money = new MoneyScene(beans);
+        pledge = money.pledge(1000);
+        imports = "/initiatives/" + money.stage.initiative() + "/movements/imports";
+    }
+
+    @Test
+    void confirmingAddsTheNewRowsOnceWhateverTheirOrder() {
+        money.project();
+        String file = row(9, "Gasto;300;Taller;Imprenta;")
+                + row(9, "Gasto;300;Taller;Imprenta;")
+                + row(5, "Ingreso;700;Giro;;")
+                + money.today + ";Gasto;40;Feria;Hotel;;;Marca\n";
+
+        JsonNode preview = upload(file);
+        assertThat(outcomes(preview)).containsExactly("NEW", "NEW", "NEW", "NEW");
+        assertThat(entries()).isZero();
+
+        assertThat(confirm(200, preview).path("added").asInt()).isEqualTo(4);
+        assertThat(money.contribution(pledge).path("spent").asInt()).isEqualTo(600);
+        assertThat(money.differences()).isEmpty();
+
+        JsonNode again = upload(file + row(9, "Gasto;300;Taller;Imprenta;"));
+        assertThat(outcomes(again)).containsExactly("RECORDED", "RECORDED", "RECORDED", "RECORDED", "REFUSED");
+        assertThat(confirm(200, again).path("added").asInt()).isZero();
+        assertThat(entries()).isEqualTo(4);
+    }
+
+    @Test
+    void thePreviewReconcilesAndThePageLinksToTheCorrection() {
+        money.receive(pledge, 1000, "day", money.today.minusDays(50));
+        String corrected = money.spend(pledge, 10, "day", money.today.minusDays(40));
+        money.correct(200, "movement", corrected, "amount", 11, "day", money.today);
+        money.annul(200, "movement", money.spend(pledge, 20, "day", money.today.minusDays(30)));
+        String mistyped = money.spend(pledge, 31, "day", money.today.minusDays(20), "invoiceNumber", "FE-1");
+        money.spend(pledge, 40, "day", money.today.minusDays(10), "concept", "Otras palabras");
+        String missing = money.spend(pledge, 50, "day", money.today.minusDays(15));
+        money.spend(pledge, 60, "day", money.today.minusDays(41));
+        money.receive(pledge, 1, "day", money.today.minusDays(15));
+
+        JsonNode preview = upload(row(40, "Gasto;10;Giro;;")
+                + row(30, "Gasto;20;Giro;;")
+                + row(20, "Gasto;13;Taller;Imprenta;fe 1")
+                + row(10, "Gasto;40;Taller;Imprenta;")
+                + row(10, "Gasto;mucho;Taller;;"));
+
+        assertThat(outcomes(preview)).containsExactly("DIFFERENT", "NEW", "DIFFERENT", "RECORDED", "INVALID");
+        assertThat(preview.at("/rows/0/differences").toString()).isEqualTo("[\"DAY\",\"AMOUNT\"]");
+        assertThat(preview.path("missing").findValuesAsString("id")).containsExactly(missing);
+        assertThat(money.page(imports + "/" + preview.path("id").asString()))
+                .contains("/records/movement/" + mistyped + "/correct", "/movements/" + missing, "mucho")
+                .doesNotContain("??");
+    }
+
+    @Test
+    void thePreviewShowsRefusalsAndDoubtsAndLogsNothing() {
+        int closed = money.today.getYear() - 2;
+        money.post(201, money.path() + "/closed-years", Map.of("year", closed));
+        long logged = moneyLogged();
+
+        JsonNode preview = upload(row(3, "Ingreso;1200;Giro;;")
+                + row(2, "Gasto;600;Taller;Imprenta;A1")
+                + row(1, "Gasto;500;Taller;Imprenta;A1")
+                + row(0, "Gasto;101;Taller;;")
+                + row(-2, "Gasto;1;Taller;;")
+                + closed + "-06-15;Ingreso;1;Giro;;;" + contributor() + ";\n");
+        String page = money.page(imports + "/" + preview.path("id").asString());
+
+        assertThat(outcomes(preview)).containsExactly("NEW", "NEW", "NEW", "REFUSED", "REFUSED", "REFUSED");
+        assertThat(preview.path("warnings").findValuesAsString("code"))
+                .containsExactly("ABOVE_PLEDGE", "DUPLICATE_INVOICE");
+        assertThat(preview.at("/rows/5/problem").asString()).contains(String.valueOf(closed));
+        assertThat(page)
+                .contains(
+                        preview.at("/rows/0/doubts/0/text").asString(),
+                        preview.at("/rows/3/problem").asString(),
+                        preview.path("digest").asString());
+        assertThat(moneyLogged()).isEqualTo(logged);
+        assertThat(confirm(200, preview).path("rows")).isEqualTo(preview.path("rows"));
+        assertThat(entries()).isEqualTo(3);
+        assertThat(money.differences()).isEmpty();
+    }
+
+    @Test
+    void aStalePreviewRecordsNothing() {
+        JsonNode preview = upload(row(0, "Ingreso;5;Giro;;") + row(0, "Ingreso;6;Otro;;"));
+        money.receive(pledge, 5);
+
+        confirm(409, preview);
+
+        assertThat(entries()).isEqualTo(1);
+    }
+
+    @Test
+    void twoConcurrentConfirmationsAddEachRowOnce() {
+        String file = IntStream.rangeClosed(1, 20)
+                .mapToObj(it -> row(it, "Ingreso;5;Giro;;"))
+                .collect(Collectors.joining());
+        Map<UUID, String> uploads = Stream.of(money.stage.director(), money.member("PROFESSIONAL"))
+                .collect(Collectors.toMap(it -> it, it -> upload(201, it, file).path("id").asString()));
+
+        ExecutorService threads = Executors.newFixedThreadPool(2);
+        List<CompletableFuture<JsonNode>> confirmations = uploads.entrySet().stream()
+                .map(it -> CompletableFuture.supplyAsync(
+                        () -> money.api.call(
+                                200, it.getKey(), "POST /api" + imports + "/" + it.getValue() + "/confirm", Map.of()),
+                        threads))
+                .toList();
+        threads.shutdown();
+
+        assertThat(confirmations)
+                .extracting(it -> it.join().path("added").asInt())
+                .containsExactlyInAnyOrder(20, 0);
+        assertThat(entries()).isEqualTo(20);
+    }
+
+    @Test
+    void thePagesAskForADefaultContributionAndConfirm() throws Exception {
+        assertThat(money.page(imports.replace("/imports", ""))).contains(imports);
+        assertThat(money.page(imports)).contains("template.xlsx");
+        String columns = redirect(multipart(imports).file(file("Fecha;Ingresos\n" + money.today + ";70\n")));
+        assertThat(money.page(columns)).contains(pledge);
+
+        String preview = redirect(multipart(imports).file(file(HEADINGS + row(0, "Ingreso;70;Giro;;"))));
+        assertThat(money.page(preview)).contains(preview + "/confirm");
+        assertThat(redirect(MockMvcRequestBuilders.post(preview + "/confirm"))).endsWith("/movements");
+        assertThat(money.contribution(pledge).path("received").asInt()).isEqualTo(70);
+    }
+
+    @Test
+    void theTemplateCanBeFilledIn() {
+        String headings = money.page(imports + "/template.csv");
+        String text = headings + money.today + ",Ingreso,5," + contributor() + ",,,Giro,,,,,\n";
+
+        JsonNode preview = send(201, money.stage.director(), text);
+
+        assertThat(outcomes(preview)).containsExactly("NEW");
+        assertThat(money.page(imports + "/template.xlsx")).startsWith("PK");
+    }
+
+    @Test
+    void anUploadBelongsToItsUserAndItsInitiative() {
+        String id = upload(row(0, "Ingreso;5;Giro;;")).path("id").asString();
+        MoneyScene other = new MoneyScene(beans);
+
+        money.api.call(404, money.member("PROFESSIONAL"), "GET /api" + imports + "/" + id, null);
+        other.post(404, other.path() + "/movements/imports/" + id + "/confirm", Map.of());
+        upload(404, other.stage.director(), row(0, "Ingreso;5;Giro;;"));
+        send(400, money.stage.director(), "Fecha;Concepto\n2026-01-15;Giro\n");
+    }
+
+    private String contributor() {
+        return "Alcaldía " + money.stage.initiative();
+    }
+
+    /** @param cells type, amount, concept, payee and invoice */
+    private String row(int daysAgo, String cells) {
+        return money.today.minusDays(daysAgo) + ";" + cells + ";" + contributor() + ";\n";
+    }
+
+    private JsonNode upload(String rows) {
+        return upload(201, money.stage.director(), rows);
+    }
+
+    private JsonNode upload(int status, UUID user, String rows) {
+        return send(status, user, HEADINGS + rows);
+    }
+
+    private JsonNode send(int status, UUID user, String text) {
+        return JsonMapper.shared()
+                .readTree(Answer.of(
+                        money.api.mvc(),
+                        status,
+                        multipart("/api" + imports)
+                                .file(file(text))
+                                .with(money.api.as().person(user))));
+    }
+
+    private String redirect(AbstractMockHttpServletRequestBuilder<?> request) throws Exception {
+        request.with(money.api.as().visitor(money.stage.director()));
+        return Objects.requireNonNull(
+                money.api.mvc().perform(request).andReturn().getResponse().getRedirectedUrl());
+    }
+
+    private static MockMultipartFile file(String text) {
+        return new MockMultipartFile("file", "auxiliar.csv", "text/csv", text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private JsonNode confirm(int status, JsonNode preview) {
+        return money.post(
+                status,
+                "/api" + imports + "/" + preview.path("id").asString() + "/confirm",
+                Map.of("digest", preview.path("digest").asString()));
+    }
+
+    private static List<String> outcomes(JsonNode report) {
+        return report.path("rows").findValuesAsString("outcome");
+    }
+
+    private int entries() {
+        return money.get(money.path() + "/movements").path("items").size();
+    }
+
+    private long moneyLogged() {
+        return beans.getBean(JdbcClient.class)
+                .sql("SELECT count(*) FROM audit_entry WHERE stream = ?")
+                .param("initiative:" + money.stage.initiative())
+                .query(Long.class)
+                .single();
+    }
+}
