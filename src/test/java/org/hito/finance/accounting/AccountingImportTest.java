@@ -189,6 +189,8 @@ class AccountingImportTest {
 
         money.api.call(404, money.member("PROFESSIONAL"), "GET /api" + imports + "/" + id, null);
         other.post(404, other.path() + "/movements/imports/" + id + "/confirm", Map.of());
+        other.post(404, "/api" + imports, Map.of());
+        money.post(400, "/api" + imports, Map.of());
         upload(404, other.stage.director(), row(0, "Ingreso;5;Giro;;"));
         send(400, money.stage.director(), "Fecha;Concepto\n2026-01-15;Giro\n");
     }

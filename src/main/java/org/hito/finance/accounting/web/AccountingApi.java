@@ -1,11 +1,13 @@
 package org.hito.finance.accounting.web;
 
+import io.swagger.v3.oas.annotations.Hidden;
 import io.swagger.v3.oas.annotations.Operation;
 import java.net.URI;
 import org.hito.command.NotACommand;
 import org.hito.finance.accounting.AccountingImporter;
 import org.hito.finance.accounting.AccountingImports;
 import org.hito.finance.accounting.AccountingReport;
+import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.spreadsheet.upload.ImportOptions;
@@ -45,6 +47,15 @@ class AccountingApi {
         Upload upload = importer.store(Ids.ofInitiative(id), UploadedFile.of(file), options.toAnswers());
         return ResponseEntity.created(URI.create("/api" + importer.previewPath(upload)))
                 .body(imports.preview(upload));
+    }
+
+    /** Rejects a request without a file, after the permission check. */
+    @Hidden
+    @PostMapping
+    @NotACommand(NotACommand.Reason.UPLOAD)
+    void withoutFile(@PathVariable String id) {
+        importer.authorised(Ids.ofInitiative(id));
+        throw new BadInput("problem.import-no-file");
     }
 
     @GetMapping("/{upload}")
