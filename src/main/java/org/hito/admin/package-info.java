@@ -10,6 +10,7 @@
             "command",
             "document",
             "document :: *",
+            "finance :: statement",
             "identity",
             "identity :: *",
             "initiative",

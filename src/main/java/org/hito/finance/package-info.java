@@ -37,6 +37,7 @@
             "finance_movement",
             "finance_payment",
             "finance_project_expense",
+            "finance_statement_file",
             "service_charge_change"
         })
 @ApiTag(ApiSubject.FUNDING)

@@ -1,10 +1,11 @@
-/** Statements that show a funder what became of its contributions. They are computed on request and never stored. */
+/** Statements that show a funder what became of its contributions. They are computed on request; the finance module stores those that are issued. */
 @ApplicationModule(
         allowedDependencies = {
             "annulment",
             "assurance :: proof",
             "audit",
             "audit :: *",
+            "command",
             "dashboard",
             "document",
             "finance :: *",

@@ -59,6 +59,8 @@ public class ComparedColumnsTest {
             contribution | pledged_on first_due
             contribution_change | contribution kind day written_off amount_before due_before terms_before grounds person at
             contribution_movement | contribution kind told_by
+            finance_statement | initiatives chosen figures reported
+            finance_statement_file | statement format content
             inbox_group | key name members deleted
             inbox_waiver | element step grounds at
             engine_migration | process source version at

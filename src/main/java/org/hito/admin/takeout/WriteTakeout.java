@@ -104,6 +104,7 @@ class WriteTakeout {
                 """
                 SELECT 'logos/' || name AS name, content FROM community_logo_view
                 UNION ALL SELECT 'questionnaires/' || scheme || '.yaml', content FROM assessment_questionnaire
+                UNION ALL SELECT 'statements/' || statement || '.' || lower(format), content FROM finance_statement_file
                 UNION ALL SELECT 'models/' || release || '/' || name, content FROM modelling_file ORDER BY name
                 """,
                 (RowCallbackHandler) row -> within(() -> {

@@ -33,29 +33,40 @@ public class LedgerQueries {
 
     /** The funder's pledges to initiatives that the current user works in or audits, oldest first, including withdrawn ones. */
     public List<Pledge> pledges(UUID funder, StatementScope scope, int limit) {
-        return access.bindAtWork(jdbc.sql(
+        String condition = "(SELECT %s FROM initiative_view i WHERE i.id = it.initiative)".formatted(InitiativeAccess.SEEN)
+                + (scope.initiative() == null ? "" : " AND initiative = :initiative")
+                + (scope.chosen().isEmpty() ? "" : " AND id = ANY (:chosen)");
+        return access.bindAtWork(select(funder, condition, limit))
+                .param("initiative", scope.initiative())
+                .param("chosen", scope.chosen().toArray(UUID[]::new))
+                .query(Rows.of(Pledge.class))
+                .list();
+    }
+
+    /** The same for these initiatives, whoever the current user is. */
+    List<Pledge> pledgesIn(UUID funder, List<UUID> initiatives) {
+        return select(funder, "initiative = ANY (:initiatives)", Integer.MAX_VALUE)
+                .param("initiatives", initiatives.toArray(UUID[]::new))
+                .query(Rows.of(Pledge.class))
+                .list();
+    }
+
+    private JdbcClient.StatementSpec select(UUID funder, String condition, int limit) {
+        return jdbc.sql(
                         """
                         SELECT id, initiative, project, purpose, in_kind, signed, until, evidence, currency, amount,
                           coalesce(pledged_on, (promised_at AT TIME ZONE :zone)::date) AS pledged_on,
-                                  (%s AT TIME ZONE :zone)::date AS ended_on,
-                                  (SELECT coalesce(json_agg(json_build_object('day', day, 'amount', written_off)), '[]')
-                                   FROM contribution_write_off WHERE contribution = it.id) AS write_offs, (withdrawn_at AT TIME ZONE :zone)::date AS withdrawn_on
-                        FROM contribution_now it
-                        WHERE organisation = :funder AND (SELECT %s FROM initiative_view i WHERE i.id = it.initiative) %s %s
+                          (%s AT TIME ZONE :zone)::date AS ended_on,
+                          (SELECT coalesce(json_agg(json_build_object('day', day, 'amount', written_off)), '[]')
+                           FROM contribution_write_off WHERE contribution = it.id) AS write_offs,
+                          (withdrawn_at AT TIME ZONE :zone)::date AS withdrawn_on
+                        FROM contribution_now it WHERE organisation = :funder AND %s
                         ORDER BY promised_at, purpose, id LIMIT :limit
                         """
-                                .formatted(
-                                        Contributions.ENDED_AT,
-                                        InitiativeAccess.SEEN,
-                                        scope.initiative() == null ? "" : "AND initiative = :initiative",
-                                        scope.chosen().isEmpty() ? "" : "AND id = ANY (:chosen)")))
+                                .formatted(Contributions.ENDED_AT, condition))
                 .param("zone", calendar.zone().getId())
                 .param("funder", funder)
-                .param("initiative", scope.initiative())
-                .param("chosen", scope.chosen().toArray(UUID[]::new))
-                .param("limit", limit)
-                .query(Rows.of(Pledge.class))
-                .list();
+                .param("limit", limit);
     }
 
     public Ledger ledger(List<Pledge> pledges, Set<UUID> projects) {

@@ -46,4 +46,9 @@ public record StatementScope(
     public boolean reaches(LocalDate day) {
         return to == null || !day.isAfter(to);
     }
+
+    /** This scope with a period that ends on the day at the latest. */
+    public StatementScope endingBy(LocalDate day) {
+        return reaches(day) ? new StatementScope(from, day, initiative, contribution) : this;
+    }
 }

@@ -1,4 +1,4 @@
-/** The accounts in a funder's statement. The statement module adds results and lays them out. */
+/** The accounts in a funder's statement, issued statements and their differences. The statement module adds results and lays them out. */
 @NamedInterface("statement")
 @NullMarked
 package org.hito.finance.statement;

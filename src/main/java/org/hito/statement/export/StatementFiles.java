@@ -2,6 +2,7 @@ package org.hito.statement.export;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import org.dhatim.fastexcel.Workbook;
+import org.hito.finance.statement.IssuedStatement;
+import org.hito.finance.statement.StatementFormat;
 import org.hito.finance.statement.StatementScope;
 import org.hito.identity.community.Logos;
 import org.hito.platform.CommunityCalendar;
@@ -22,8 +25,9 @@ import org.hito.statement.export.StatementTable.Column;
 import org.hito.statement.funder.FunderStatement;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
 
-/** Writes a statement as a PDF or as a workbook. */
+/** Writes a statement as a PDF, a workbook or JSON. */
 @Component
 public class StatementFiles {
 
@@ -34,6 +38,7 @@ public class StatementFiles {
     private final CommunityCalendar calendar;
     private final Logos logos;
     private final Clock clock;
+    private final JsonMapper json;
 
     StatementFiles(
             StatementLayout layout,
@@ -42,7 +47,7 @@ public class StatementFiles {
             CommunityProfile community,
             CommunityCalendar calendar,
             Logos logos,
-            Clock clock) {
+            Clock clock, JsonMapper json) {
         this.layout = layout;
         this.text = text;
         this.printer = printer;
@@ -50,12 +55,30 @@ public class StatementFiles {
         this.calendar = calendar;
         this.logos = logos;
         this.clock = clock;
+        this.json = json;
     }
 
     /** A file name without extension. */
     public String name(FunderStatement statement) {
         return PlainName.of(text.get("statement.of", statement.funder().name())).replace(' ', '-') + "-"
                 + Objects.requireNonNullElse(statement.to(), calendar.today());
+    }
+
+    /** The name of an issued file. */
+    public String name(IssuedStatement statement, StatementFormat format) {
+        return PlainName.of(text.get("statement.title")).replace(' ', '-') + "-" + statement.number() + "."
+                + format.extension();
+    }
+
+    public Map<StatementFormat, byte[]> all(FunderStatement statement, StatementScope scope) {
+        try {
+            return Map.of(
+                    StatementFormat.PDF, pdf(statement, scope),
+                    StatementFormat.XLSX, xlsx(statement, scope),
+                    StatementFormat.JSON, json.writeValueAsBytes(statement));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     public byte[] pdf(FunderStatement statement, StatementScope scope) {
@@ -81,7 +104,7 @@ public class StatementFiles {
                 cover.add(List.of(fact.getKey(), fact.getValue()));
             }
             cover.finish(content.warning());
-            for (StatementTable table : content.tables()) {
+            for (StatementTable table : content.sheets()) {
                 write(table, workbook);
             }
         }

@@ -22,9 +22,15 @@ public class StatementLayout {
     /**
      * @param facts values by label
      * @param warning null unless one of its records is known to differ from the audit log
+     * @param tables in the order of reading
+     * @param sheets the same tables in the order of the workbook
      */
     public record Content(
-            String title, Map<String, String> facts, @Nullable String warning, List<StatementTable> tables) {}
+            String title,
+            Map<String, String> facts,
+            @Nullable String warning,
+            List<StatementTable> tables,
+            List<StatementTable> sheets) {}
 
     private final StatementText text;
     private final CommunityProfile community;
@@ -50,11 +56,16 @@ public class StatementLayout {
         facts.put(
                 text.get("statement.issuer"),
                 text.get("statement.issued", community.name(), text.day(calendar.today())));
+        if (statement.number() != null) {
+            facts.put(text.get("statement.serial"), String.valueOf(statement.number()));
+        }
+        StatementSections sections = new StatementSections(statement, text);
         return new Content(
                 text.get("statement.of", funder.name()),
                 facts,
                 differs(statement) ? differences.warning() : null,
-                new StatementSections(statement, text).all());
+                sections.inReadingOrder(),
+                sections.inSheetOrder());
     }
 
     private String period(StatementScope scope) {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.hito.finance.statement.Account;
 import org.hito.finance.statement.Line;
 import org.hito.finance.statement.LineKind;
+import org.hito.finance.statement.StatementDifference;
 import org.hito.finance.statement.Total;
 import org.hito.statement.export.StatementTable.Cell;
 import org.hito.statement.export.StatementTable.Link;
@@ -43,22 +44,32 @@ final class StatementSections {
                 .forEach(it -> files.put(it.id().toString(), new Link(it.name(), "/documents/" + it.id())));
     }
 
-    List<StatementTable> all() {
-        return Stream.of(
-                        cash(),
-                        inKind(),
-                        pledges(),
-                        balances(),
-                        receipts(),
-                        releases(),
-                        directExpenses(),
-                        shares(),
-                        inKindLines(),
-                        projects(),
-                        firms(),
-                        indicators())
+    List<StatementTable> inReadingOrder() {
+        return Stream.concat(Stream.of(cash(), inKind(), differences(), pledges(), fulfilment()), details())
                 .map(TableBuilder::build)
                 .toList();
+    }
+
+    /** Spreadsheets refer to sheets by position, so a new table goes at the end. */
+    List<StatementTable> inSheetOrder() {
+        return Stream.concat(
+                        Stream.concat(Stream.of(cash(), inKind(), pledges()), details()),
+                        Stream.of(fulfilment(), differences()))
+                .map(TableBuilder::build)
+                .toList();
+    }
+
+    private Stream<TableBuilder<?>> details() {
+        return Stream.of(
+                balances(),
+                receipts(),
+                releases(),
+                directExpenses(),
+                shares(),
+                inKindLines(),
+                projects(),
+                firms(),
+                indicators());
     }
 
     private TableBuilder<Total> totals(String name, List<Total> totals) {
@@ -95,9 +106,35 @@ final class StatementSections {
                 .column("signed", it -> text.get(it.signed() ? "export.yes" : "export.no"))
                 .column("evidence", it -> evidence(it.evidence()))
                 .column("currency", Account::currency)
-                .column("pledged", Account::pledged)
+                .column("pledged", Account::pledged);
+    }
+
+    /** Each row adds up, whatever the period: the summary's receipts are only those of the period. */
+    private TableBuilder<?> fulfilment() {
+        return text.table("fulfilment", statement.contributions())
+                .column("contribution", this::number)
+                .column("currency", Account::currency)
+                .column("agreed", it -> it.pledged().add(it.writtenOff()))
                 .column("written-off", Account::writtenOff)
-                .column("lapsed", Account::lapsed);
+                .column("pledged", Account::pledged)
+                .column("fulfilled", it -> it.pledged().subtract(it.lapsed()).subtract(it.outstanding()))
+                .column("lapsed", Account::lapsed)
+                .column("outstanding", Account::outstanding);
+    }
+
+    /** A contribution that the statement no longer lists has no number, so its purpose names it. */
+    private TableBuilder<?> differences() {
+        return text.table("differences", statement.differences())
+                .column("statement", it -> text.get("statement.short", String.valueOf(it.statement())))
+                .column("period-end", StatementDifference::to)
+                .column("contribution", it -> labels.get(it.contribution()))
+                .column("purpose", StatementDifference::purpose)
+                .column("changed", StatementDifference::kind)
+                .column("date", StatementDifference::day)
+                .column("concept", StatementDifference::concept)
+                .column("currency", StatementDifference::currency)
+                .column("before", StatementDifference::before)
+                .column("now", StatementDifference::now);
     }
 
     private TableBuilder<?> balances() {

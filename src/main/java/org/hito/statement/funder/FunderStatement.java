@@ -5,7 +5,9 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.finance.statement.Account;
+import org.hito.finance.statement.StatementDifference;
 import org.hito.finance.statement.Total;
 import org.hito.project.register.Gate;
 import org.hito.results.indicator.IndicatorSubject;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param inKindTotals the value of contributions in kind, by currency
  * @param initiatives those that the statement covers
  * @param documents the evidence files; only of initiatives whose files the reader may see
+ * @param differences what has changed in the periods of issued statements, and no issued statement has listed yet
+ * @param number only in the file of an issued statement
  */
 public record FunderStatement(
         Funder funder,
@@ -30,7 +34,19 @@ public record FunderStatement(
         List<Account> contributions,
         List<FundedProject> projects,
         List<Outcome> initiatives,
-        List<Evidence> documents) {
+        List<Evidence> documents,
+        List<StatementDifference> differences,
+        @Nullable Integer number) {
+
+    /** The initiatives whose money it shows, also as a difference. */
+    public List<UUID> coveredInitiatives() {
+        return Stream.concat(
+                        contributions.stream().map(Account::initiative),
+                        differences.stream().map(StatementDifference::initiative))
+                .distinct()
+                .sorted()
+                .toList();
+    }
 
     @Schema(name = "StatementFunder")
     public record Funder(UUID id, String name, @Nullable String taxId) {}

@@ -14,6 +14,7 @@ import org.hito.finance.statement.Account;
 import org.hito.finance.statement.Ledger;
 import org.hito.finance.statement.Ledger.Pledge;
 import org.hito.finance.statement.LedgerQueries;
+import org.hito.finance.statement.StatementDifferences;
 import org.hito.finance.statement.StatementScope;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.organisation.register.ActorKind;
@@ -43,6 +44,7 @@ public class FunderStatements {
     private final Projects projects;
     private final Moments moments;
     private final StatementSources sources;
+    private final StatementDifferences differences;
 
     FunderStatements(
             Funders funders,
@@ -51,7 +53,7 @@ public class FunderStatements {
             InitiativeAccess access,
             Projects projects,
             Moments moments,
-            StatementSources sources) {
+            StatementSources sources, StatementDifferences differences) {
         this.funders = funders;
         this.queries = queries;
         this.outcomes = outcomes;
@@ -59,10 +61,24 @@ public class FunderStatements {
         this.projects = projects;
         this.moments = moments;
         this.sources = sources;
+        this.differences = differences;
     }
 
     public FunderStatement of(String organisation, StatementScope scope) {
+        return of(funders.get(Ids.of(organisation, NOT_FOUND)), scope, null);
+    }
+
+    /** The funder, for somebody who is in a team or audits. */
+    public Funder funder(String organisation) {
         Funder funder = funders.get(Ids.of(organisation, NOT_FOUND));
+        if (!funders.listedForUser()) {
+            throw new NotFound(NOT_FOUND);
+        }
+        return funder;
+    }
+
+    /** @param number null unless the statement is being issued */
+    public FunderStatement of(Funder funder, StatementScope scope, @Nullable Integer number) {
         validate(scope);
         List<Pledge> pledges = readablePledges(funder, scope);
         Ledger ledger = queries.ledger(pledges, ids(pledges, Pledge::project));
@@ -77,7 +93,9 @@ public class FunderStatements {
                 accounts,
                 fundedProjects(ids(accounts, Account::project), ledger, scope),
                 outcomes.of(ids(accounts, Account::initiative), scope),
-                sources.documents(accounts.stream().flatMap(FunderStatements::evidence)));
+                sources.documents(accounts.stream().flatMap(FunderStatements::evidence)),
+                differences.toReport(funder.id(), scope),
+                number);
     }
 
     private void validate(StatementScope scope) {

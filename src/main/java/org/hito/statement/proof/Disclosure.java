@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.hito.annulment.Annulments;
 import org.hito.audit.HeldValue;
 import org.hito.audit.HistoryEntry;
@@ -32,7 +33,14 @@ final class Disclosure {
     private final Set<ExpenseKey> expenseKeys = new HashSet<>();
     private final @Nullable LocalDate lastDay;
 
-    Disclosure(FunderStatement statement) {
+    /** Contributions whose latest entry so far names another organisation. */
+    private final Set<String> misattributed = new HashSet<>();
+
+    private final Predicate<String> isFunder;
+
+    /** @param isFunder whether an organisation's id is the funder's, or that of one that was merged into it */
+    Disclosure(FunderStatement statement, Predicate<String> isFunder) {
+        this.isFunder = isFunder;
         lastDay = statement.to();
         statement.projects().forEach(it -> projects.add(it.id().toString()));
         for (Account account : statement.contributions()) {
@@ -51,7 +59,7 @@ final class Disclosure {
         }
     }
 
-    /** Movements before the period are included, because they support the opening balance. */
+    /** Movements before the period are included, because they support the opening balance. Entries arrive oldest first. */
     boolean includes(HistoryEntry entry) {
         Map<String, @Nullable Object> data = entry.data();
         if (data == null) {
@@ -64,9 +72,9 @@ final class Disclosure {
                     "actor.contribution-rescheduled",
                     "actor.contribution-written-off",
                     "actor.contribution-write-off-annulled",
-                    "actor.contribution-movement-annulled" -> isOwn(data);
+                    "actor.contribution-movement-annulled" -> isOwn(data) && namesOnlyFunder(data);
             case "actor.contribution-received", "actor.contribution-spent" ->
-                isOwn(data) && (lastDay == null || text(data, "day").compareTo(lastDay.toString()) <= 0);
+                isOwn(data) && namesOnlyFunder(data) && (lastDay == null || text(data, "day").compareTo(lastDay.toString()) <= 0);
             case "project.money-spent" -> hasShare(data);
             default -> false;
         };
@@ -79,6 +87,19 @@ final class Disclosure {
 
     private boolean isOwn(Map<String, ?> data) {
         return contributions.contains(text(data, "contribution"));
+    }
+
+    /**
+     * A pledge can have been recorded for another organisation by mistake. The entries of that time name it, and so does the correction
+     * that follows them.
+     */
+    private boolean namesOnlyFunder(Map<String, ?> data) {
+        String contribution = text(data, "contribution");
+        if (data.get("organisation") instanceof String organisation && !isFunder.test(organisation)) {
+            misattributed.add(contribution);
+            return false;
+        }
+        return !misattributed.remove(contribution);
     }
 
     private boolean hasShare(Map<String, ?> data) {

@@ -1,5 +1,6 @@
 package org.hito.statement.proof;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,6 +9,8 @@ import org.hito.assurance.proof.Excerpt;
 import org.hito.assurance.proof.Proofs;
 import org.hito.finance.statement.Account;
 import org.hito.finance.statement.StatementScope;
+import org.hito.organisation.register.Organisations;
+import org.hito.platform.Ids;
 import org.hito.statement.export.StatementFiles;
 import org.hito.statement.funder.FunderStatement;
 import org.springframework.stereotype.Component;
@@ -23,16 +26,20 @@ public class StatementProofs {
     private final Proofs proofs;
     private final StatementFiles files;
     private final JsonMapper json;
+    private final Organisations organisations;
 
-    StatementProofs(Proofs proofs, StatementFiles files, JsonMapper json) {
+    StatementProofs(Proofs proofs, StatementFiles files, JsonMapper json, Organisations organisations) {
         this.proofs = proofs;
         this.files = files;
         this.json = json;
+        this.organisations = organisations;
     }
 
     /** The statement is already limited to what its reader may see, and so is the proof. */
     public Proofs.Proof of(FunderStatement statement, StatementScope scope) {
-        Disclosure disclosure = new Disclosure(statement);
+        Map<String, Boolean> checked = new HashMap<>();
+        Disclosure disclosure = new Disclosure(
+                statement, organisation -> checked.computeIfAbsent(organisation, it -> isFunder(it, statement)));
         return proofs.ofExcerpt(new Excerpt(
                 statement.funder().name(),
                 "hito-statement-" + statement.funder().id(),
@@ -47,5 +54,12 @@ public class StatementProofs {
                 Disclosure.COMPARISONS,
                 disclosure::dependsOn,
                 statement.documents().stream().map(it -> it.id().toString()).collect(Collectors.toSet())));
+    }
+
+    private boolean isFunder(String organisation, FunderStatement statement) {
+        return Ids.find(organisation)
+                .map(id -> organisations.mergedInto(id).orElse(id))
+                .filter(statement.funder().id()::equals)
+                .isPresent();
     }
 }

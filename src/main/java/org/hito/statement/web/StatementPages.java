@@ -1,10 +1,18 @@
 package org.hito.statement.web;
 
+import java.util.List;
+import java.util.UUID;
+import org.hito.finance.statement.IssuedStatement;
+import org.hito.finance.statement.IssuedStatements;
+import org.hito.finance.statement.StatementIssuers;
 import org.hito.finance.statement.StatementScope;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
 import org.hito.statement.export.StatementLayout;
 import org.hito.statement.funder.FunderStatement;
 import org.hito.statement.funder.FunderStatements;
@@ -21,23 +29,31 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 class StatementPages {
 
+    record IssuedRow(IssuedStatement statement, String issuer, boolean mayAnnul) {}
+
     private final Funders funders;
     private final FunderStatements statements;
     private final StatementLayout layout;
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
+    private final IssuedStatements issued;
+    private final StatementIssuers issuers;
+    private final People people;
 
     StatementPages(
             Funders funders,
             FunderStatements statements,
             StatementLayout layout,
             InitiativeAccess access,
-            InitiativeFrames frames) {
+            InitiativeFrames frames, IssuedStatements issued, StatementIssuers issuers, People people) {
         this.funders = funders;
         this.statements = statements;
         this.layout = layout;
         this.access = access;
         this.frames = frames;
+        this.issued = issued;
+        this.issuers = issuers;
+        this.people = people;
     }
 
     @GetMapping("/statements")
@@ -55,10 +71,24 @@ class StatementPages {
     }
 
     @GetMapping("/actors/{id}/statement")
-    String statement(@PathVariable String id, @ModelAttribute("scope") StatementScope scope, Model model) {
+    String statement(@PathVariable String id, @ModelAttribute("scope") StatementScope scope,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
         FunderStatement statement = statements.of(id, scope);
         model.addAttribute("statement", statement);
         model.addAttribute("sheet", layout.of(statement, scope));
+        List<UUID> covered = statement.coveredInitiatives();
+        model.addAttribute("mayIssue", !covered.isEmpty() && issuers.of(covered).isGranted());
+        model.addAttribute(
+                "issued",
+                issued.page(statement.funder().id(), after, PageLimit.DEFAULT).map(this::row));
         return "statement/statement";
+    }
+
+    private IssuedRow row(IssuedStatement it) {
+        return new IssuedRow(
+                it,
+                people.find(it.person()).map(PersonView::displayName).orElse(""),
+                !it.annulled() && issuers.of(it.initiatives()).isGranted());
     }
 }

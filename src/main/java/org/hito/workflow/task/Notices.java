@@ -150,6 +150,30 @@ public class Notices {
                 .update();
     }
 
+    /**
+     * Makes these the initiative's only notices of the event. One that exists already is kept, with its date and its dismissals.
+     *
+     * @param wanted the arguments of each notice
+     */
+    @Transactional
+    public void replace(Collection<String> keys, String event, UUID initiative, List<Map<String, Object>> wanted) {
+        List<Map<String, Object>> existing = jdbc.sql(
+                        """
+                        WITH gone AS (
+                          DELETE FROM inbox_notice WHERE key = ANY (:keys) AND event = :event
+                            AND initiative = :initiative AND args::jsonb <> ALL (:wanted::jsonb[]))
+                        SELECT args FROM inbox_notice WHERE key = ANY (:keys) AND event = :event
+                          AND initiative = :initiative
+                        """)
+                .param("keys", keys.toArray(String[]::new))
+                .param("event", event)
+                .param("initiative", initiative)
+                .param("wanted", wanted.stream().map(json::writeValueAsString).toArray(String[]::new))
+                .query((row, n) -> json.readValue(row.getString("args"), ARGS))
+                .list();
+        wanted.stream().filter(it -> !existing.contains(it)).forEach(args -> put(keys, event, args, initiative));
+    }
+
     /** Deletes all notices of this event. */
     @Transactional
     public void withdrawAll(String event) {

@@ -1,0 +1,87 @@
+package org.hito.finance.statement;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.organisation.register.Plain;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a funder knows of an issued period: the statement's own figures, and the differences that later statements reported.
+ *
+ * @param reported the differences of earlier statements that this one listed
+ */
+record Baseline(
+        int number,
+        @Nullable LocalDate firstDay,
+        LocalDate lastDay,
+        List<UUID> initiatives,
+        List<UUID> chosen,
+        Instant at,
+        List<Figure> figures,
+        List<StatementDifference> reported) {
+
+    private static final Comparator<StatementDifference> ORDER = Comparator.comparing(StatementDifference::purpose)
+            .thenComparing(StatementDifference::contribution)
+            .thenComparing(StatementDifference::kind)
+            .thenComparing(StatementDifference::day, Comparator.nullsFirst(Comparator.naturalOrder()))
+            .thenComparing(it -> Objects.toString(it.concept(), ""))
+            .thenComparing(StatementDifference::currency);
+
+    StatementScope scope() {
+        return new StatementScope(firstDay, lastDay, null, chosen);
+    }
+
+    /** @param all the funder's statements that are not annulled, oldest first */
+    Map<Figure.Key, Figure> known(List<Baseline> all) {
+        Map<Figure.Key, Figure> known = new HashMap<>();
+        Stream.concat(
+                        figures.stream(),
+                        all.stream()
+                                .flatMap(it -> it.reported().stream())
+                                .filter(it -> it.statement() == number)
+                                .map(StatementDifference::figure))
+                .forEach(it -> known.put(it.key(), it));
+        return known;
+    }
+
+    /** A figure that one side lacks counts as zero there. */
+    List<StatementDifference> compare(Map<Figure.Key, Figure> known, Map<Figure.Key, Figure> current) {
+        Map<Figure.Key, Figure> both = new HashMap<>(known);
+        both.putAll(current);
+        return both.values().stream()
+                .map(it -> difference(it, amount(known, it), amount(current, it)))
+                .filter(it -> it.before().compareTo(it.now()) != 0)
+                .sorted(ORDER)
+                .toList();
+    }
+
+    private StatementDifference difference(Figure figure, BigDecimal before, BigDecimal now) {
+        Figure.Key key = figure.key();
+        return new StatementDifference(
+                number,
+                firstDay,
+                lastDay,
+                figure.initiative(),
+                key.contribution(),
+                figure.purpose(),
+                key.kind(),
+                key.day(),
+                key.concept(),
+                key.currency(),
+                before,
+                now);
+    }
+
+    private static BigDecimal amount(Map<Figure.Key, Figure> figures, Figure of) {
+        Figure found = figures.get(of.key());
+        return found == null ? BigDecimal.ZERO : Plain.number(found.amount());
+    }
+}

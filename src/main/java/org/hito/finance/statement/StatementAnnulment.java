@@ -1,0 +1,70 @@
+package org.hito.finance.statement;
+
+import java.util.UUID;
+import org.hito.annulment.Annullable;
+import org.hito.annulment.Annulments;
+import org.hito.audit.AuditStream;
+import org.hito.audit.TrailEntry;
+import org.hito.platform.Permission;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Annuls an issued statement. Its files stay. The differences that it reported count as unreported again. */
+@Component
+class StatementAnnulment implements Annullable<IssuedStatement> {
+
+    private final IssuedStatements statements;
+    private final StatementIssuers issuers;
+    private final StatementNotices notices;
+    private final Annulments annulments;
+    private final MessageSource messages;
+
+    StatementAnnulment(IssuedStatements statements, StatementIssuers issuers, StatementNotices notices, Annulments annulments, MessageSource messages) {
+        this.statements = statements;
+        this.issuers = issuers;
+        this.notices = notices;
+        this.annulments = annulments;
+        this.messages = messages;
+    }
+
+    @Override
+    public String type() {
+        return IssuedStatement.TYPE;
+    }
+
+    @Override
+    public IssuedStatement find(UUID id) {
+        return statements.readable(id);
+    }
+
+    @Override
+    public IssuedStatement lock(UUID id) {
+        statements.lock();
+        return find(id);
+    }
+
+    @Override
+    public String title(IssuedStatement statement) {
+        Object[] number = {String.valueOf(statement.number())};
+        return messages.getMessage("statement.numbered", number, LocaleContextHolder.getLocale());
+    }
+
+    @Override
+    public String page(IssuedStatement statement) {
+        return statement.page();
+    }
+
+    @Override
+    public Permission permission(IssuedStatement statement) {
+        return issuers.of(statement.initiatives());
+    }
+
+    @Override
+    public void annul(IssuedStatement statement, String grounds) {
+        TrailEntry entry = TrailEntry.of(AuditStream.SYSTEM, StatementRecords.ANNULLED)
+                .with(StatementRecords.NUMBER, statement.number());
+        annulments.add(type(), statement.id(), grounds, null, entry);
+        statement.initiatives().forEach(notices::refresh);
+    }
+}

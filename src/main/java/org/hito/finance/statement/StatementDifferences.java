@@ -1,0 +1,129 @@
+package org.hito.finance.statement;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.finance.statement.Ledger.Pledge;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Rows;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Compares a funder's issued statements with the ledger. */
+@Component
+public class StatementDifferences {
+
+    /** When a contribution could last have entered a period: it was recorded, corrected, or got an entry older than itself. */
+    private record Touched(UUID id, Instant at) {}
+
+    private final JdbcClient jdbc;
+    private final LedgerQueries queries;
+    private final InitiativeAccess access;
+    private final CommunityCalendar calendar;
+
+    StatementDifferences(JdbcClient jdbc, LedgerQueries queries, InitiativeAccess access, CommunityCalendar calendar) {
+        this.jdbc = jdbc;
+        this.queries = queries;
+        this.access = access;
+        this.calendar = calendar;
+    }
+
+    /**
+     * The differences that a statement with this scope lists: those of the contributions that it covers and the current user may read,
+     * in periods that begin before its end.
+     */
+    public List<StatementDifference> toReport(UUID funder, StatementScope scope) {
+        List<Baseline> issued = baselines(funder);
+        if (issued.isEmpty()) {
+            return List.of();
+        }
+        List<UUID> readable = access.bindAtWork(jdbc.sql(
+                        "SELECT id FROM initiative_view i WHERE id = ANY (:ids) AND " + InitiativeAccess.SEEN))
+                .param(
+                        "ids",
+                        issued.stream()
+                                .flatMap(it -> it.initiatives().stream())
+                                .filter(it -> scope.initiative() == null || it.equals(scope.initiative()))
+                                .toArray(UUID[]::new))
+                .query((row, n) -> row.getObject("id", UUID.class))
+                .list();
+        return compare(funder, issued, readable).stream()
+                .filter(it -> it.from() == null || scope.reaches(it.from()))
+                .filter(it -> scope.chosen().isEmpty() || scope.chosen().contains(it.contribution()))
+                .toList();
+    }
+
+    /** All differences in one initiative that no statement has reported, whoever the current user is. */
+    List<StatementDifference> unreported(UUID funder, UUID initiative) {
+        return compare(funder, baselines(funder), List.of(initiative));
+    }
+
+    private List<StatementDifference> compare(UUID funder, List<Baseline> issued, List<UUID> initiatives) {
+        if (initiatives.isEmpty()) {
+            return List.of();
+        }
+        List<Pledge> pledges = queries.pledgesIn(funder, initiatives);
+        Ledger ledger = queries.ledger(
+                pledges,
+                pledges.stream().map(Pledge::project).filter(Objects::nonNull).collect(Collectors.toSet()));
+        List<Touched> touched = touched(pledges);
+        List<StatementDifference> found = new ArrayList<>();
+        for (Baseline statement : issued) {
+            Map<Figure.Key, Figure> known = statement.known(issued);
+            known.values().removeIf(it -> !initiatives.contains(it.initiative()));
+            List<Pledge> covered = covered(statement, known.keySet(), pledges, touched);
+            found.addAll(statement.compare(known, Figure.of(ledger.accounts(covered, statement.scope()))));
+        }
+        return found;
+    }
+
+    /**
+     * A pledge that the statement did not list belongs to it only if it entered the period afterwards. This leaves out the pledges
+     * that a merge of organisations has brought.
+     */
+    private static List<Pledge> covered(
+            Baseline statement, Set<Figure.Key> known, List<Pledge> pledges, List<Touched> touched) {
+        Set<UUID> ids = Stream.concat(
+                        known.stream().map(Figure.Key::contribution),
+                        touched.stream()
+                                .filter(it -> !it.at().isBefore(statement.at()))
+                                .map(Touched::id))
+                .collect(Collectors.toSet());
+        return pledges.stream()
+                .filter(it -> statement.initiatives().contains(it.initiative()))
+                .filter(it -> statement.chosen().isEmpty()
+                        ? ids.contains(it.id())
+                        : statement.chosen().contains(it.id()))
+                .toList();
+    }
+
+    private List<Touched> touched(List<Pledge> pledges) {
+        return jdbc.sql(
+                        """
+                        SELECT id, greatest(promised_at,
+                          (SELECT max(at) FROM contribution_change WHERE contribution = c.id AND kind = 'CORRECTED'),
+                          (SELECT max(m.recorded_at) FROM finance_movement m WHERE m.contribution = c.id
+                             AND m.day < coalesce(c.pledged_on, (c.promised_at AT TIME ZONE ?)::date))) AS at
+                        FROM contribution c WHERE id = ANY (?)
+                        """)
+                .param(calendar.zone().getId())
+                .param(pledges.stream().map(Pledge::id).toArray(UUID[]::new))
+                .query(Rows.of(Touched.class))
+                .list();
+    }
+
+    private List<Baseline> baselines(UUID funder) {
+        return jdbc.sql("SELECT * FROM finance_statement it WHERE organisation = ? AND %s ORDER BY number"
+                        .formatted(IssuedStatements.NOT_ANNULLED))
+                .param(funder)
+                .query(Rows.of(Baseline.class))
+                .list();
+    }
+}

@@ -1,0 +1,90 @@
+package org.hito.statement.issue;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.finance.statement.IssuedStatement;
+import org.hito.finance.statement.IssuedStatements;
+import org.hito.finance.statement.IssuedStatements.Draft;
+import org.hito.finance.statement.StatementIssuers;
+import org.hito.finance.statement.StatementNotices;
+import org.hito.finance.statement.StatementScope;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.statement.export.StatementFiles;
+import org.hito.statement.funder.FunderStatement;
+import org.hito.statement.funder.FunderStatement.Funder;
+import org.hito.statement.funder.FunderStatements;
+import org.springframework.http.HttpStatus;
+
+/** Gives a statement a number and stores its files. Its period ends today at the latest. */
+@CommandRoute(
+        name = "issue-statement",
+        summary = "Issue the statement of a funder, and keep its files",
+        page = "/actors/{id}/statements",
+        status = HttpStatus.CREATED,
+        notice = "statement.issue.done",
+        errors = CommandRoute.Errors.ALL)
+public class IssueStatement implements InputCommand<Funder, StatementScope, IssuedStatement>, SubjectLoader<Funder> {
+
+    private final FunderStatements statements;
+    private final StatementFiles files;
+    private final IssuedStatements issued;
+    private final StatementIssuers issuers;
+    private final StatementNotices notices;
+    private final CommunityCalendar calendar;
+
+    IssueStatement(FunderStatements statements, StatementFiles files, IssuedStatements issued, StatementIssuers issuers, StatementNotices notices, CommunityCalendar calendar) {
+        this.statements = statements;
+        this.files = files;
+        this.issued = issued;
+        this.issuers = issuers;
+        this.notices = notices;
+        this.calendar = calendar;
+    }
+
+    @Override
+    public Funder find(Target target) {
+        return statements.funder(target.text("id"));
+    }
+
+    @Override
+    public String page(Funder funder) {
+        return "/actors/" + funder.id() + "/statement";
+    }
+
+    /** The scope decides which initiatives are covered, so {@link #execute} checks those. */
+    @Override
+    public Permission permission(Funder funder) {
+        return issuers.ofAny();
+    }
+
+    @Override
+    public IssuedStatement execute(Funder funder, StatementScope input, InputCheck check) {
+        check.validate();
+        StatementScope scope = input.endingBy(calendar.today());
+        issued.lock();
+        int number = issued.nextNumber();
+        FunderStatement statement = statements.of(funder, scope, number);
+        List<UUID> initiatives = statement.coveredInitiatives();
+        if (initiatives.isEmpty()) {
+            throw StateMoved.slip("problem.statement-empty");
+        }
+        issuers.of(initiatives).require();
+        IssuedStatement stored = issued.add(
+                new Draft(number, funder.id(), scope, initiatives, statement.contributions(), statement.differences()),
+                files.all(statement, scope));
+        initiatives.forEach(notices::refresh);
+        return stored;
+    }
+
+    @Override
+    public String location(IssuedStatement statement) {
+        return "/api/actors/" + statement.organisation() + "/statements/" + statement.id();
+    }
+}
