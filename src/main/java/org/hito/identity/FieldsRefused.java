@@ -19,7 +19,8 @@ public class FieldsRefused extends InvalidData {
     }
 
     private static boolean isByRule(Error it) {
-        return it.field().equals("roles") && (it.code().equals("option") || it.code().equals("hidden"));
+        return it.field().equals("roles")
+                && (it.code().equals("option") || it.code().equals("hidden"));
     }
 
     @Override

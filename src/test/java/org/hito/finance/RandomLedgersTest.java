@@ -193,14 +193,19 @@ class RandomLedgersTest {
         String pdf = DownloadedText.of(download("/api/portfolio/report")).replaceAll("\\s+", " ");
         byte[] workbook = download("/api/portfolio/report?format=xlsx");
         assertThat(overview).contains("Recursos de operación de " + current);
-        for (String currency : oracle.pledges.stream().map(Pledge::currency).distinct().toList()) {
+        for (String currency :
+                oracle.pledges.stream().map(Pledge::currency).distinct().toList()) {
             Map<String, Long> year = oracle.money(currency, current);
             Map<String, Long> all = oracle.money(currency, null);
             assertShown(overview, currency, year);
             assertShown(reports[0], currency, year);
             assertShown(reports[1], currency, all);
-            assertThat(pdf).containsSubsequence(
-                    "Recursos de " + current, printed(currency, year), "Recursos de todos los años", printed(currency, all));
+            assertThat(pdf)
+                    .containsSubsequence(
+                            "Recursos de " + current,
+                            printed(currency, year),
+                            "Recursos de todos los años",
+                            printed(currency, all));
             assertCells(sheet(workbook, 3), 1, currency, all, "Todos los años");
             assertCells(sheet(workbook, 10), 0, currency, all, "Todos los años");
             assertCells(sheet(workbook, 13), 1, currency, year, String.valueOf(current));
@@ -208,7 +213,10 @@ class RandomLedgersTest {
         }
         assertThat(sheet(workbook, 15).stream()
                         .skip(1)
-                        .mapToLong(it -> it.getCell(3).asNumber().add(it.getCell(4).asNumber()).longValue())
+                        .mapToLong(it -> it.getCell(3)
+                                .asNumber()
+                                .add(it.getCell(4).asNumber())
+                                .longValue())
                         .sum())
                 .isEqualTo(oracle.sum(it -> !it.receipt() && it.day().getYear() == current));
         long shared = oracle.sum(it -> it.pledge() == null && it.day().getYear() == current);
@@ -226,13 +234,18 @@ class RandomLedgersTest {
     }
 
     /** @param first the column of the currency */
-    private static void assertCells(List<Row> rows, int first, String currency, Map<String, Long> figures, String year) {
-        assertThat(rows).filteredOn(it -> it.getCellText(first).equals(currency)).singleElement().satisfies(row -> {
-            figures.forEach((field, value) -> assertThat(row.getCell(first + 1 + REPORTED.indexOf(field)).asNumber())
-                    .as(field)
-                    .isEqualByComparingTo(BigDecimal.valueOf(value)));
-            assertThat(row.getCellText(first + 1 + REPORTED.size())).isEqualTo(year);
-        });
+    private static void assertCells(
+            List<Row> rows, int first, String currency, Map<String, Long> figures, String year) {
+        assertThat(rows)
+                .filteredOn(it -> it.getCellText(first).equals(currency))
+                .singleElement()
+                .satisfies(row -> {
+                    figures.forEach((field, value) -> assertThat(row.getCell(first + 1 + REPORTED.indexOf(field))
+                                    .asNumber())
+                            .as(field)
+                            .isEqualByComparingTo(BigDecimal.valueOf(value)));
+                    assertThat(row.getCellText(first + 1 + REPORTED.size())).isEqualTo(year);
+                });
     }
 
     private void assertContributions() {

@@ -312,8 +312,12 @@ class AccessMatrixTest {
                         + "/statement?initiative=" + voting,
                 List.of(404, 200, 200, 200, 200, 404, 404, 404, 404));
         table.put("/api/initiatives/" + voting + "/movements", List.of(404, 200, 200, 200, 200, 403, 403, 403, 404));
-        table.put("/api/initiatives/" + voting + "/funding/budget-lines", List.of(404, 200, 200, 200, 200, 200, 200, 200, 404));
-        table.put("/api/movements/" + one("SELECT min(id::text) FROM project_spending"), List.of(404, 200, 200, 200, 200, 404, 404, 404, 404));
+        table.put(
+                "/api/initiatives/" + voting + "/funding/budget-lines",
+                List.of(404, 200, 200, 200, 200, 200, 200, 200, 404));
+        table.put(
+                "/api/movements/" + one("SELECT min(id::text) FROM project_spending"),
+                List.of(404, 200, 200, 200, 200, 404, 404, 404, 404));
         table.put(
                 "/api/actors/" + one("SELECT min(organisation::text) FROM contribution") + "/statements",
                 List.of(404, 200, 200, 200, 200, 404, 404, 404, 404));

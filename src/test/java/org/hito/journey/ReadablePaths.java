@@ -142,7 +142,7 @@ public final class ReadablePaths {
                         .map(it -> it.path("name").asString())
                         .toList();
             case "movements" -> ids("SELECT id::text FROM finance_movement_entered ORDER BY recorded_at, day, amount");
-case "goal-links" -> ids("SELECT subject::text FROM operation_goal_link ORDER BY ctid");
+            case "goal-links" -> ids("SELECT subject::text FROM operation_goal_link ORDER BY ctid");
             case "audit" -> List.of("system", "nothing");
             case "models" -> ids("SELECT DISTINCT key_ FROM act_re_procdef");
             case "incidents" -> ids("SELECT id_ FROM act_ru_job WHERE retries_ = 0");

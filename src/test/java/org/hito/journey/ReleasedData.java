@@ -175,7 +175,9 @@ abstract class ReleasedData {
 
     @Test
     void theMoneyTotalsAreThoseOfTheRelease() {
-        assertThat(totals).isNotEmpty().allSatisfy(it -> assertThat(it.now()).as(it.name()).isEqualByComparingTo(it.released()));
+        assertThat(totals)
+                .isNotEmpty()
+                .allSatisfy(it -> assertThat(it.now()).as(it.name()).isEqualByComparingTo(it.released()));
     }
 
     @Test

@@ -40,17 +40,24 @@ final class ReleasedTotals {
         List<Figure> figures = new ArrayList<>();
         for (Map<String, Object> row : jdbc.queryForList(TOTALS, today)) {
             String path = "/api/initiatives/" + row.get("initiative") + "/status";
-            JsonNode money = client.get("auditor", path).must(200).body().path("money").valueStream()
+            JsonNode money = client.get("auditor", path)
+                    .must(200)
+                    .body()
+                    .path("money")
+                    .valueStream()
                     .filter(it -> it.path("currency").asString().equals(row.get("currency")))
                     .findFirst()
                     .orElseThrow();
             FIELDS.forEach(field -> figures.add(new Figure(
-                    path + " " + field, (BigDecimal) row.get(field), money.path(field).decimalValue())));
+                    path + " " + field,
+                    (BigDecimal) row.get(field),
+                    money.path(field).decimalValue())));
         }
         jdbc.query("SELECT project, sum(amount) FROM project_spending GROUP BY project", row -> {
             String path = "/api/projects/" + row.getString(1);
             JsonNode project = client.get("auditor", path).must(200).body();
-            figures.add(new Figure(path, row.getBigDecimal(2), project.at("/budget/spent").decimalValue()));
+            figures.add(new Figure(
+                    path, row.getBigDecimal(2), project.at("/budget/spent").decimalValue()));
         });
         return figures;
     }

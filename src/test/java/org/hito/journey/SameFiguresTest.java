@@ -144,7 +144,8 @@ class SameFiguresTest {
         }
         assertThat(yearTotals).containsKey("COP");
         for (var total : yearTotals.entrySet()) {
-            assertShown(between(reports, "data-period=\"" + year + "\"", "</section>"), total.getKey(), total.getValue());
+            assertShown(
+                    between(reports, "data-period=\"" + year + "\"", "</section>"), total.getKey(), total.getValue());
             assertCells(row(workbook, "report.totals.year", total.getKey()), 1, total.getValue());
             assertThat(between(pdf, "Recursos de " + year, text("report.money.all")))
                     .contains(printed(total.getKey(), total.getValue()));
@@ -155,7 +156,8 @@ class SameFiguresTest {
     void theLiveTablesAddUpToTheReport() throws Exception {
         Row total = row(client.bytes("auditor", "/api/portfolio/report?format=xlsx"), "report.totals", "COP");
         JsonNode funding = get("auditor", "/api/tables/funding.json").path("items");
-        JsonNode contributions = get("auditor", "/api/tables/contributions.json").path("items");
+        JsonNode contributions =
+                get("auditor", "/api/tables/contributions.json").path("items");
 
         assertCells(total, 1, FIELDS.stream().collect(Collectors.toMap(it -> it, it -> pesos(funding, it))));
         assertThat(pesos(contributions, "pledged"))
@@ -166,7 +168,8 @@ class SameFiguresTest {
     @Test
     void serviceIncomeIsTheSameOnTheFundingPageAndAmongTheCharges() {
         String id = energy();
-        String income = between(page("director", "/initiatives/" + id + "/funding"), "id=\"services-title\"", "</section>");
+        String income =
+                between(page("director", "/initiatives/" + id + "/funding"), "id=\"services-title\"", "</section>");
         String charges = page("director", between(income, "href=\"", "\"").replace("&amp;", "&"));
 
         assertThat(amounts(income))
@@ -185,7 +188,8 @@ class SameFiguresTest {
         assertThat(get("director", path + "/funding/budget-lines").path("items"))
                 .isNotEmpty()
                 .allMatch(it -> it.path("budgetLine").isString());
-        assertThat(get("director", path + "/status").at("/money/0/overdue").decimalValue()).isPositive();
+        assertThat(get("director", path + "/status").at("/money/0/overdue").decimalValue())
+                .isPositive();
     }
 
     @ParameterizedTest
@@ -251,21 +255,29 @@ class SameFiguresTest {
     }
 
     private String energy() {
-        return get("director", "/api/portfolio?q=energia").at("/items/0/initiative/id").asString();
+        return get("director", "/api/portfolio?q=energia")
+                .at("/items/0/initiative/id")
+                .asString();
     }
 
     private static List<String> amounts(String html) {
-        return Pattern.compile("<dd>([^<]+)").matcher(html).results().map(it -> it.group(1)).toList();
+        return Pattern.compile("<dd>([^<]+)")
+                .matcher(html)
+                .results()
+                .map(it -> it.group(1))
+                .toList();
     }
 
     private static BigDecimal pesos(JsonNode rows, String column) {
         return rows.valueStream()
-                .filter(it -> it.path("currency").asString().equals("COP") && it.required(column).isNumber())
+                .filter(it -> it.path("currency").asString().equals("COP")
+                        && it.required(column).isNumber())
                 .map(it -> it.path(column).decimalValue())
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
-    private static void add(Map<String, Map<String, BigDecimal>> totals, String currency, Map<String, BigDecimal> figures) {
+    private static void add(
+            Map<String, Map<String, BigDecimal>> totals, String currency, Map<String, BigDecimal> figures) {
         figures.forEach((field, value) ->
                 totals.computeIfAbsent(currency, it -> new HashMap<>()).merge(field, value, BigDecimal::add));
     }

@@ -52,7 +52,8 @@ public record ExecutiveSummary(
                         .sorted(PendingDecisions.ORDER)
                         .toList(),
                 year,
-                chapters.stream().collect(Collectors.toMap(it -> it.line().initiative().id(), Chapter::funds)));
+                chapters.stream()
+                        .collect(Collectors.toMap(it -> it.line().initiative().id(), Chapter::funds)));
     }
 
     /** The number of initiatives at each level, worst first. */
@@ -96,8 +97,7 @@ public record ExecutiveSummary(
         List<FundingBar> bars = new ArrayList<>();
         for (Cockpit.Line line : lines) {
             for (Money money : fundsOf(line).money()) {
-                if (money.needed() != null
-                        && money.needed().signum() > 0) {
+                if (money.needed() != null && money.needed().signum() > 0) {
                     bars.add(new FundingBar(
                             line.initiative().name(), money.currency(), money.needed(), money.pledged()));
                 }

@@ -15,7 +15,6 @@ import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionRegister;
 import org.hito.dashboard.cockpit.Cockpit;
 import org.hito.dashboard.report.PendingDecisions.PendingDecision;
-import org.hito.finance.totals.FundingPeriod;
 import org.hito.finance.totals.FundingPeriods;
 import org.hito.initiative.InitiativeList;
 import org.hito.operation.year.RunningYear;
@@ -65,7 +64,8 @@ public class GatherReport {
             ProjectList projects,
             Participation participation,
             ReportProgress progress,
-            KnownDifferences differences, FundingPeriods periods) {
+            KnownDifferences differences,
+            FundingPeriods periods) {
         this.cockpit = cockpit;
         this.pending = pending;
         this.decisions = decisions;
@@ -85,7 +85,8 @@ public class GatherReport {
         PageOf<Cockpit.Line> page = cockpit.page(filter, null, limit, 0);
         List<Cockpit.Line> lines =
                 page.items().stream().sorted(ExecutiveSummary.WORST_FIRST).toList();
-        return new Preview(new ExecutiveSummary(lines, pending.of(lines), year, funds(lines, year)), page.next() == null);
+        return new Preview(
+                new ExecutiveSummary(lines, pending.of(lines), year, funds(lines, year)), page.next() == null);
     }
 
     @Transactional(readOnly = true)
@@ -103,12 +104,8 @@ public class GatherReport {
     }
 
     private Map<UUID, YearFunds> funds(List<Cockpit.Line> lines, int year) {
-        List<InitiativeList.Row> rows = lines.stream().map(Cockpit.Line::initiative).toList();
-        Map<UUID, FundingPeriod> periodOf = periods.of(rows.stream().map(InitiativeList.Row::id).toList(), year);
-        return rows.stream()
-                .collect(Collectors.toMap(
-                        InitiativeList.Row::id,
-                        it -> YearFunds.of(Objects.requireNonNull(periodOf.get(it.id())), it.status().open())));
+        return periods.of(lines.stream().map(it -> it.initiative().id()).toList(), year).entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> YearFunds.of(it.getValue())));
     }
 
     private List<Chapter> chapters(List<Cockpit.Line> lines, Map<UUID, YearFunds> funds, LocalDate from, LocalDate to) {

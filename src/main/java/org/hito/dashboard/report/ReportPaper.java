@@ -100,22 +100,28 @@ public class ReportPaper {
 
     public byte[] print(List<Chapter> chapters, List<GoalProgress> goals, LocalDate from, LocalDate to, int year) {
         ExecutiveSummary summary = ExecutiveSummary.of(chapters, year);
-        List<Part> parts = new ArrayList<>(chapters.stream().map(it -> part(it, year)).toList());
+        List<Part> parts =
+                new ArrayList<>(chapters.stream().map(it -> part(it, year)).toList());
         if (!goals.isEmpty()) {
             parts.add(new Part(text.get("goal.list"), cell(ReportRows.BLANK), "", goalTables(goals)));
         }
         PdfSheet sheet = sheet(Map.of(
-                "period", text.get("report.period", text.format(calendar.today()), text.format(from), text.format(to)),
-                "frontTitle", text.get("report.summary"),
-                "front", List.of(
+                "period",
+                text.get("report.period", text.format(calendar.today()), text.format(from), text.format(to)),
+                "frontTitle",
+                text.get("report.summary"),
+                "front",
+                List.of(
                         statuses(summary),
                         totals(summary, ReportSection.YEAR_MONEY, summary.yearTotals(), ""),
                         totals(summary, ReportSection.MONEY, summary.totals(), text.get("report.totals.note")),
                         pending(summary)),
                 "barsTitle",
                 text.get("report.chart", String.valueOf(year)),
-                "bars", summary.bars().stream().map(this::bar).toList(),
-                "parts", parts));
+                "bars",
+                summary.bars().stream().map(this::bar).toList(),
+                "parts",
+                parts));
         return printer.print(
                 sheet,
                 page -> progress.tell(GatherReport.LOADED
@@ -214,7 +220,8 @@ public class ReportPaper {
         boolean created = line.stations().stream().allMatch(it -> it.reached() != null);
         List<Table> tables = ORDER.stream()
                 .filter(it -> it != ReportSection.MILESTONES || !created)
-                .filter(it -> it != ReportSection.YEAR_MONEY || initiative.status().open())
+                .filter(it ->
+                        it != ReportSection.YEAR_MONEY || initiative.status().open())
                 .map(it -> table(title(it, year), it.columns(), content.of(it, chapter), note(it, chapter)))
                 .filter(it -> !it.rows().isEmpty())
                 .toList();

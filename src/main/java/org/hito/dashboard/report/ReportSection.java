@@ -41,7 +41,8 @@ enum ReportSection {
             "health.money.gap",
             "health.money.overdue",
             "health.money.projectFunds"),
-    BUDGET_LINES("export.column.budgetLine", "health.money.currency", "ledger.funds.OPERATIONS", "ledger.funds.PROJECTS");
+    BUDGET_LINES(
+            "export.column.budgetLine", "health.money.currency", "ledger.funds.OPERATIONS", "ledger.funds.PROJECTS");
 
     private final List<String> columns;
 

@@ -46,7 +46,12 @@ public class ReportWorkbook {
                     sheet(workbook, section.titleKey(), columns(section), rows(section, chapters));
                 }
             }
-            moneySheet(workbook, "report.totals", ReportSection.MONEY.columns(), ReportRows.money(summary.totals()), allYears);
+            moneySheet(
+                    workbook,
+                    "report.totals",
+                    ReportSection.MONEY.columns(),
+                    ReportRows.money(summary.totals()),
+                    allYears);
             goalSheets(workbook, goals);
             moneySheet(workbook, ReportSection.YEAR_MONEY, chapters, year);
             moneySheet(
@@ -83,7 +88,8 @@ public class ReportWorkbook {
     }
 
     /** The last column says which year the figures are for. */
-    private void moneySheet(Workbook workbook, String title, List<String> columns, List<List<Object>> rows, Object year) {
+    private void moneySheet(
+            Workbook workbook, String title, List<String> columns, List<List<Object>> rows, Object year) {
         sheet(workbook, title, append(columns, "funding.year"), ReportRows.rows(rows, it -> append(it, year)));
     }
 

@@ -49,7 +49,8 @@ class InitiativePage {
             PlanInSight plan,
             Moments moments,
             ObjectProvider<BesideOverview> beside,
-            ObjectProvider<EndTold> ends, FundingPeriods periods) {
+            ObjectProvider<EndTold> ends,
+            FundingPeriods periods) {
         this.access = access;
         this.frames = frames;
         this.overview = overview;
@@ -99,7 +100,9 @@ class InitiativePage {
 
     /** The money is that of the current year, and of all years once the initiative has ended. */
     private void addFunds(Initiative initiative, Health status, Model model) {
-        FundingPeriod period = initiative.status().open() ? periods.of(initiative.id(), moments.today().getYear()) : null;
+        FundingPeriod period = initiative.status().open()
+                ? periods.of(initiative.id(), moments.today().getYear())
+                : null;
         model.addAttribute("period", period);
         model.addAttribute("funds", (period == null ? status : status.in(period)).money());
     }

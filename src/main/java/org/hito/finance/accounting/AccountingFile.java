@@ -194,7 +194,8 @@ final class AccountingFile {
         NumberColumn numbers = sheet.numbers(field.name());
         Set<String> currencies = schema.sources().currencies();
         currencies.removeIf(it -> numbers.read(cell, it).error() != null);
-        BigDecimal value = value(numbers.read(cell, currencies.stream().findFirst().orElse(Spendings.CURRENCY)), cell.text());
+        BigDecimal value =
+                value(numbers.read(cell, currencies.stream().findFirst().orElse(Spendings.CURRENCY)), cell.text());
         String stated = PlainName.of(text(line, AccountingField.CURRENCY));
         if (!stated.isEmpty()) {
             currencies.removeIf(

@@ -42,7 +42,14 @@ public class AccountingImporter implements Importer {
     private final TeamAccess team;
     private final MessageSource texts;
 
-    AccountingImporter(Imports imports, Contributions contributions, ProjectsFunded projects, Organisations organisations, InitiativeAccess access, TeamAccess team, MessageSource texts) {
+    AccountingImporter(
+            Imports imports,
+            Contributions contributions,
+            ProjectsFunded projects,
+            Organisations organisations,
+            InitiativeAccess access,
+            TeamAccess team,
+            MessageSource texts) {
         this.imports = imports;
         this.contributions = contributions;
         this.projects = projects;

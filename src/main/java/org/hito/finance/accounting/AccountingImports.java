@@ -40,7 +40,14 @@ public class AccountingImports {
     private final JdbcClient jdbc;
     private final MessageSource texts;
 
-    AccountingImports(RecordedEntries entries, RowRecorder recorder, UploadStore uploads, ImportProgress progress, TransactionTemplate transaction, JdbcClient jdbc, MessageSource texts) {
+    AccountingImports(
+            RecordedEntries entries,
+            RowRecorder recorder,
+            UploadStore uploads,
+            ImportProgress progress,
+            TransactionTemplate transaction,
+            JdbcClient jdbc,
+            MessageSource texts) {
         this.entries = entries;
         this.recorder = recorder;
         this.uploads = uploads;
@@ -108,8 +115,8 @@ public class AccountingImports {
         file.remarks().forEach(it -> warnings.add(it.in(texts)));
         for (ReportedRow row : rows) {
             row.doubts()
-                    .forEach(it -> warnings.add(
-                            new ImportWarning(it.code(), it.text(), null, List.of(), List.of(row.row()), null, List.of())));
+                    .forEach(it -> warnings.add(new ImportWarning(
+                            it.code(), it.text(), null, List.of(), List.of(row.row()), null, List.of())));
         }
         return new AccountingReport(
                 upload.id(),
@@ -132,7 +139,8 @@ public class AccountingImports {
 
     private static String digest(List<ReportedRow> added) {
         return Sha256.hex(added.stream()
-                .map(it -> it.values() + " " + it.doubts().stream().map(ApiWarning::code).toList())
+                .map(it -> it.values() + " "
+                        + it.doubts().stream().map(ApiWarning::code).toList())
                 .collect(Collectors.joining("\n")));
     }
 }

@@ -16,7 +16,12 @@ import org.jspecify.annotations.Nullable;
  * @param missing the entries that the file lacks, within its dates and of the kinds that it contains
  */
 public record AccountingReport(
-        UUID id, String digest, int added, List<ReportedRow> rows, List<LedgerSide> missing, List<ImportWarning> warnings) {
+        UUID id,
+        String digest,
+        int added,
+        List<ReportedRow> rows,
+        List<LedgerSide> missing,
+        List<ImportWarning> warnings) {
 
     public enum RowOutcome {
         NEW,

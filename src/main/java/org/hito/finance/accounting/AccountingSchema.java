@@ -55,11 +55,13 @@ final class AccountingSchema implements ImportSchema {
         return sources;
     }
 
-    @Nullable EntrySide side(String written) {
+    @Nullable
+    EntrySide side(String written) {
         return sides.find(written);
     }
 
-    @Nullable ExpenseCategory category(String written) {
+    @Nullable
+    ExpenseCategory category(String written) {
         return categories.find(written);
     }
 

@@ -28,7 +28,8 @@ public record EntryValues(
         String budgetLine) {
 
     /** Receipts come first, so that they can pay the expenses. No position in the file or the ledger is part of it. */
-    static final Comparator<EntryValues> ORDER = Comparator.comparing((EntryValues it) -> it.kind == Movement.Kind.SPENT)
+    static final Comparator<EntryValues> ORDER = Comparator.comparing(
+                    (EntryValues it) -> it.kind == Movement.Kind.SPENT)
             .thenComparing(EntryValues::day)
             .thenComparing(EntryValues::amount)
             .thenComparing(EntryValues::source)

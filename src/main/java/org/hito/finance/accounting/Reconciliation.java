@@ -50,7 +50,8 @@ final class Reconciliation {
                     PlainName.of(it.concept()),
                     it.payee().isEmpty()
                             ? Set.of()
-                            : Set.copyOf(List.of(PlainName.withoutLegalForm(it.payee()).split(" "))),
+                            : Set.copyOf(List.of(
+                                    PlainName.withoutLegalForm(it.payee()).split(" "))),
                     code(it.invoiceNumber()));
         }
 

@@ -127,9 +127,9 @@ class ContributionRecords implements RecordDeclaration {
                                   FROM contribution c JOIN contribution_movement m ON m.contribution = c.id AND NOT m.undone
                                 """))
                         .shownOn(PageContent.initiative("/initiatives/{id}/funding", LEDGER))
-.shownOn(PageContent.initiative("/initiatives/{id}/movements", LEDGER))
-.shownOn(PageContent.list("/movements", LEDGER))
-.shownOn(PageContent.known("/movements/{id}", OF_MOVEMENT, LEDGER))
+                        .shownOn(PageContent.initiative("/initiatives/{id}/movements", LEDGER))
+                        .shownOn(PageContent.list("/movements", LEDGER))
+                        .shownOn(PageContent.known("/movements/{id}", OF_MOVEMENT, LEDGER))
                         .shownOn(PageContent.compared(
                                 "/projects/{id}", OF_PROJECT, ID, RECEIPT, EXPENSE, Annulments.COMPARISON))
                         .shownOn(PageContent.known(

@@ -92,7 +92,8 @@ class EntryCorrections implements Correctable<LedgerEntry> {
             MoneyChanges changes,
             Annulments annulments,
             ContributionTrail trail,
-            TeamAccess team, DirectorNotices director) {
+            TeamAccess team,
+            DirectorNotices director) {
         this.entries = entries;
         this.titles = titles;
         this.form = form;

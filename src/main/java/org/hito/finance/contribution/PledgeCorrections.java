@@ -54,7 +54,8 @@ class PledgeCorrections implements Correctable<Contribution> {
             MoneyChanges changes,
             Annulments annulments,
             ContributionTrail trail,
-            TeamAccess team, DirectorNotices director) {
+            TeamAccess team,
+            DirectorNotices director) {
         this.list = list;
         this.table = table;
         this.form = form;

@@ -31,8 +31,7 @@ public class ReschedulePledge implements InputCommand<Contribution, ReschedulePl
     private final MoneyChanges changes;
     private final TeamAccess team;
 
-    ReschedulePledge(
-            ContributionTable table, PledgeEdits edits, MoneyChanges changes, TeamAccess team) {
+    ReschedulePledge(ContributionTable table, PledgeEdits edits, MoneyChanges changes, TeamAccess team) {
         this.table = table;
         this.edits = edits;
         this.changes = changes;

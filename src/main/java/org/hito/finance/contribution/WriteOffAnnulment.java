@@ -38,7 +38,8 @@ class WriteOffAnnulment implements Annullable<WriteOffAnnulment.WriteOff> {
             ContributionTrail trail,
             TeamAccess team,
             Amounts amounts,
-            MessageSource messages, DirectorNotices director) {
+            MessageSource messages,
+            DirectorNotices director) {
         this.pledgeChanges = pledgeChanges;
         this.contributions = contributions;
         this.annulments = annulments;

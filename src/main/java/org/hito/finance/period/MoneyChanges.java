@@ -32,12 +32,7 @@ public class MoneyChanges {
     private final Trail trail;
     private final ApplicationEventPublisher events;
 
-    MoneyChanges(
-            ClosedYears years,
-            Team team,
-            People people,
-            Trail trail,
-            ApplicationEventPublisher events) {
+    MoneyChanges(ClosedYears years, Team team, People people, Trail trail, ApplicationEventPublisher events) {
         this.years = years;
         this.team = team;
         this.people = people;

@@ -55,7 +55,8 @@ class PaymentCorrections implements Correctable<PaymentCorrections.ChargePayment
             ObjectProvider<TaskForms> forms,
             Amounts amounts,
             Moments moments,
-            MessageSource messages, DirectorNotices director) {
+            MessageSource messages,
+            DirectorNotices director) {
         this.payments = payments;
         this.charges = charges;
         this.recording = recording;

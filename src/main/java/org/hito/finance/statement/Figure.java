@@ -21,14 +21,16 @@ record Figure(Key key, UUID initiative, String purpose, BigDecimal amount) {
      *
      * @param day null, like the concept, for a pledged amount and an opening balance
      */
-    record Key(UUID contribution, FigureKind kind, String currency, @Nullable LocalDate day, @Nullable String concept) {}
+    record Key(
+            UUID contribution, FigureKind kind, String currency, @Nullable LocalDate day, @Nullable String concept) {}
 
     /** The figures of these accounts. Lines with the same key are added up. */
     static Map<Key, Figure> of(List<Account> accounts) {
         Map<Key, Figure> figures = new LinkedHashMap<>();
         accounts.stream()
                 .flatMap(Figure::of)
-                .forEach(it -> figures.merge(it.key(), it, (a, b) -> a.with(a.amount().add(b.amount()))));
+                .forEach(it ->
+                        figures.merge(it.key(), it, (a, b) -> a.with(a.amount().add(b.amount()))));
         return figures;
     }
 

@@ -59,7 +59,13 @@ public class IssuedStatements {
     private final CurrentActor currentActor;
     private final Clock clock;
 
-    IssuedStatements(JdbcClient jdbc, JsonMapper json, InitiativeAccess access, Trail trail, CurrentActor currentActor, Clock clock) {
+    IssuedStatements(
+            JdbcClient jdbc,
+            JsonMapper json,
+            InitiativeAccess access,
+            Trail trail,
+            CurrentActor currentActor,
+            Clock clock) {
         this.jdbc = jdbc;
         this.json = json;
         this.access = access;
@@ -138,7 +144,8 @@ public class IssuedStatements {
                 currentActor.person(),
                 clock.instant(),
                 false);
-        String figures = json.writeValueAsString(List.copyOf(Figure.of(draft.accounts()).values()));
+        String figures =
+                json.writeValueAsString(List.copyOf(Figure.of(draft.accounts()).values()));
         String reported = json.writeValueAsString(draft.differences());
         insert(issued, figures, reported);
         files.forEach((format, content) -> jdbc.sql(

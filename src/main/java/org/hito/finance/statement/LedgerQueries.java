@@ -33,9 +33,10 @@ public class LedgerQueries {
 
     /** The funder's pledges to initiatives that the current user works in or audits, oldest first, including withdrawn ones. */
     public List<Pledge> pledges(UUID funder, StatementScope scope, int limit) {
-        String condition = "(SELECT %s FROM initiative_view i WHERE i.id = it.initiative)".formatted(InitiativeAccess.SEEN)
-                + (scope.initiative() == null ? "" : " AND initiative = :initiative")
-                + (scope.chosen().isEmpty() ? "" : " AND id = ANY (:chosen)");
+        String condition =
+                "(SELECT %s FROM initiative_view i WHERE i.id = it.initiative)".formatted(InitiativeAccess.SEEN)
+                        + (scope.initiative() == null ? "" : " AND initiative = :initiative")
+                        + (scope.chosen().isEmpty() ? "" : " AND id = ANY (:chosen)");
         return access.bindAtWork(select(funder, condition, limit))
                 .param("initiative", scope.initiative())
                 .param("chosen", scope.chosen().toArray(UUID[]::new))

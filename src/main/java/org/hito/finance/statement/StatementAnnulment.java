@@ -20,7 +20,12 @@ class StatementAnnulment implements Annullable<IssuedStatement> {
     private final Annulments annulments;
     private final MessageSource messages;
 
-    StatementAnnulment(IssuedStatements statements, StatementIssuers issuers, StatementNotices notices, Annulments annulments, MessageSource messages) {
+    StatementAnnulment(
+            IssuedStatements statements,
+            StatementIssuers issuers,
+            StatementNotices notices,
+            Annulments annulments,
+            MessageSource messages) {
         this.statements = statements;
         this.issuers = issuers;
         this.notices = notices;

@@ -44,8 +44,8 @@ public class StatementDifferences {
         if (issued.isEmpty()) {
             return List.of();
         }
-        List<UUID> readable = access.bindAtWork(jdbc.sql(
-                        "SELECT id FROM initiative_view i WHERE id = ANY (:ids) AND " + InitiativeAccess.SEEN))
+        List<UUID> readable = access.bindAtWork(
+                        jdbc.sql("SELECT id FROM initiative_view i WHERE id = ANY (:ids) AND " + InitiativeAccess.SEEN))
                 .param(
                         "ids",
                         issued.stream()

@@ -17,7 +17,9 @@ public enum StatementFormat {
     }
 
     public static Optional<StatementFormat> ofExtension(String extension) {
-        return Stream.of(values()).filter(it -> it.extension().equals(extension)).findFirst();
+        return Stream.of(values())
+                .filter(it -> it.extension().equals(extension))
+                .findFirst();
     }
 
     public String extension() {

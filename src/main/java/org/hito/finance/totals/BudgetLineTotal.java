@@ -34,7 +34,8 @@ public record BudgetLineTotal(
     static List<BudgetLineTotal> of(Collection<MovementSum> sums, BooleanSupplier readsEntries) {
         Collection<List<MovementSum>> cells = sums.stream()
                 .filter(it -> !it.receipt())
-                .collect(Collectors.groupingBy(it -> List.of(it.line(), it.ofProject()), LinkedHashMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        it -> List.of(it.line(), it.ofProject()), LinkedHashMap::new, Collectors.toList()))
                 .values();
         List<BudgetLineTotal> lines = new ArrayList<>();
         for (List<MovementSum> cell : cells) {

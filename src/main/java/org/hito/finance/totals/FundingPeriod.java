@@ -43,7 +43,7 @@ public record FundingPeriod(
             List<Contribution> pledges,
             List<MovementSum> movements,
             LocalDate today,
- BooleanSupplier readsEntries) {
+            BooleanSupplier readsEntries) {
         Map<UUID, List<MovementSum>> receipts = movements.stream()
                 .filter(MovementSum::receipt)
                 .collect(Collectors.groupingBy(it -> Objects.requireNonNull(it.contribution())));
@@ -63,8 +63,11 @@ public record FundingPeriod(
         return new FundingPeriod(
                 year,
                 totals.all(need),
-                BudgetLineTotal.of(movements.stream()
-                        .filter(it -> totals.covers(it.year())).toList(), readsEntries),
+                BudgetLineTotal.of(
+                        movements.stream()
+                                .filter(it -> totals.covers(it.year()))
+                                .toList(),
+                        readsEntries),
                 totals.years,
                 planned);
     }

@@ -14,6 +14,8 @@ import org.hito.finance.ledger.Spendings;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Initiatives;
 import org.hito.initiative.Team;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.ReadOnce;
@@ -32,14 +34,23 @@ public class FundingPeriods {
     private final CommunityCalendar calendar;
     private final Team team;
     private final People people;
+    private final Initiatives register;
 
-    FundingPeriods(FundingSummaries summaries, ApprovedBudgets budgets, JdbcClient jdbc, CommunityCalendar calendar, Team team, People people) {
+    FundingPeriods(
+            FundingSummaries summaries,
+            ApprovedBudgets budgets,
+            JdbcClient jdbc,
+            CommunityCalendar calendar,
+            Team team,
+            People people,
+            Initiatives register) {
         this.summaries = summaries;
         this.budgets = budgets;
         this.jdbc = jdbc;
         this.calendar = calendar;
         this.team = team;
         this.people = people;
+        this.register = register;
     }
 
     /** @param year null for all years */
@@ -56,26 +67,42 @@ public class FundingPeriods {
         Map<UUID, List<Contribution>> pledges = summaries.contributions(initiatives);
         Map<UUID, List<MovementSum>> movements = movements(initiatives);
         Map<UUID, BigDecimal> approved = year == null ? Map.of() : budgets.of(initiatives, year);
+        Set<UUID> ended = year == null ? Set.of() : endedBy(initiatives, year);
         return initiatives.stream()
                 .collect(Collectors.toMap(
                         it -> it,
                         it -> FundingPeriod.of(
                                 year,
-                                year == null ? plans.get(it) : annualNeed(approved.get(it), plans.get(it)),
+                                ended.contains(it) ? null : need(year, approved.get(it), plans.get(it)),
                                 approved.containsKey(it),
                                 pledges.getOrDefault(it, List.of()),
                                 movements.getOrDefault(it, List.of()),
                                 calendar.today(),
- () -> readsEntries(it))));
+                                () -> readsEntries(it))));
     }
 
     private boolean readsEntries(UUID initiative) {
         PersonView person = people.current();
         return person.has(Role.AUDITOR)
-                || team.membershipsOf(person.id()).stream().anyMatch(it -> it.initiative().equals(initiative));
+                || team.membershipsOf(person.id()).stream()
+                        .anyMatch(it -> it.initiative().equals(initiative));
     }
 
-    private static @Nullable ResourcePlan annualNeed(@Nullable BigDecimal approved, @Nullable ResourcePlan plan) {
+    /** An initiative needs no money in the year of its end or later, so its budget must not add to the gap of those years. */
+    private Set<UUID> endedBy(Collection<UUID> ids, int year) {
+        return register.all(ids).stream()
+                .filter(it -> !it.status().open())
+                .filter(it ->
+                        it.closedAt() == null || calendar.dayOf(it.closedAt()).getYear() <= year)
+                .map(Initiative::id)
+                .collect(Collectors.toSet());
+    }
+
+    private static @Nullable ResourcePlan need(
+            @Nullable Integer year, @Nullable BigDecimal approved, @Nullable ResourcePlan plan) {
+        if (year == null) {
+            return plan;
+        }
         if (approved != null) {
             return new ResourcePlan(approved, Spendings.CURRENCY, BigDecimal.ONE);
         }

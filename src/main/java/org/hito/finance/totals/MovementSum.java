@@ -18,7 +18,7 @@ record MovementSum(
         String currency,
         @Nullable String budgetLine,
         BigDecimal amount,
- int entries) {
+        int entries) {
 
     boolean receipt() {
         return kind == Movement.Kind.RECEIVED;

@@ -69,7 +69,8 @@ class ApiReplays implements ResponseBodyAdvice<Object> {
                         ? null
                         : IdempotencyKeys.EXACT_JSON.readTree(withoutSecrets.writeValueAsBytes(body));
                 if (stored instanceof ObjectNode object && !Doubts.raised().isEmpty()) {
-                    Doubts.raised().forEach(it -> object.withArrayProperty(ApiWarning.FIELD).add(withoutSecrets.<JsonNode>valueToTree(it)));
+                    Doubts.raised().forEach(it -> object.withArrayProperty(ApiWarning.FIELD)
+                            .add(withoutSecrets.<JsonNode>valueToTree(it)));
                 }
                 String location = response.getHeaders().getFirst(HttpHeaders.LOCATION);
                 requests.succeeded(keyed, new StoredResponse(status, location, stored, true));

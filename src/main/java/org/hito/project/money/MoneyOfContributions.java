@@ -53,7 +53,8 @@ class MoneyOfContributions implements FundedProjects {
             CommunityCalendar calendar,
             NoMoneyToFirms noMoneyToFirms,
             ExpenseRules rules,
-            ProjectAccess access, FormCommands commands) {
+            ProjectAccess access,
+            FormCommands commands) {
         this.projects = projects;
         this.repository = repository;
         this.contributions = contributions;

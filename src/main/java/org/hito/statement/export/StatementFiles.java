@@ -47,7 +47,8 @@ public class StatementFiles {
             CommunityProfile community,
             CommunityCalendar calendar,
             Logos logos,
-            Clock clock, JsonMapper json) {
+            Clock clock,
+            JsonMapper json) {
         this.layout = layout;
         this.text = text;
         this.printer = printer;

@@ -53,7 +53,8 @@ public class FunderStatements {
             InitiativeAccess access,
             Projects projects,
             Moments moments,
-            StatementSources sources, StatementDifferences differences) {
+            StatementSources sources,
+            StatementDifferences differences) {
         this.funders = funders;
         this.queries = queries;
         this.outcomes = outcomes;

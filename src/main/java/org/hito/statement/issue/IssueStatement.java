@@ -39,7 +39,13 @@ public class IssueStatement implements InputCommand<Funder, StatementScope, Issu
     private final StatementNotices notices;
     private final CommunityCalendar calendar;
 
-    IssueStatement(FunderStatements statements, StatementFiles files, IssuedStatements issued, StatementIssuers issuers, StatementNotices notices, CommunityCalendar calendar) {
+    IssueStatement(
+            FunderStatements statements,
+            StatementFiles files,
+            IssuedStatements issued,
+            StatementIssuers issuers,
+            StatementNotices notices,
+            CommunityCalendar calendar) {
         this.statements = statements;
         this.files = files;
         this.issued = issued;

@@ -74,7 +74,9 @@ final class Disclosure {
                     "actor.contribution-write-off-annulled",
                     "actor.contribution-movement-annulled" -> isOwn(data) && namesOnlyFunder(data);
             case "actor.contribution-received", "actor.contribution-spent" ->
-                isOwn(data) && namesOnlyFunder(data) && (lastDay == null || text(data, "day").compareTo(lastDay.toString()) <= 0);
+                isOwn(data)
+                        && namesOnlyFunder(data)
+                        && (lastDay == null || text(data, "day").compareTo(lastDay.toString()) <= 0);
             case "project.money-spent" -> hasShare(data);
             default -> false;
         };

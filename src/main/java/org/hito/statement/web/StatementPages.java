@@ -45,7 +45,10 @@ class StatementPages {
             FunderStatements statements,
             StatementLayout layout,
             InitiativeAccess access,
-            InitiativeFrames frames, IssuedStatements issued, StatementIssuers issuers, People people) {
+            InitiativeFrames frames,
+            IssuedStatements issued,
+            StatementIssuers issuers,
+            People people) {
         this.funders = funders;
         this.statements = statements;
         this.layout = layout;
@@ -71,7 +74,9 @@ class StatementPages {
     }
 
     @GetMapping("/actors/{id}/statement")
-    String statement(@PathVariable String id, @ModelAttribute("scope") StatementScope scope,
+    String statement(
+            @PathVariable String id,
+            @ModelAttribute("scope") StatementScope scope,
             @RequestParam(required = false) @Nullable String after,
             Model model) {
         FunderStatement statement = statements.of(id, scope);

@@ -194,9 +194,11 @@ class SeatChangeDuringVoteTest {
         for (UUID seated : List.of(member, substitute)) {
             assertThat(client.refused(422, council.admin(), patch("/api/people/" + seated), roles))
                     .contains("Retírela primero del puesto");
-            scene.run(council.admin(), () -> transaction.executeWithoutResult(status -> assertThat(
-                            rules.follow(seated, Map.of(), Map.of(role, "groups=staff")))
-                    .isEmpty()));
+            scene.run(
+                    council.admin(),
+                    () -> transaction.executeWithoutResult(
+                            status -> assertThat(rules.follow(seated, Map.of(), Map.of(role, "groups=staff")))
+                                    .isEmpty()));
         }
 
         scene.run(council.admin(), () -> councils.vacate(council.seats().get(1)));

@@ -32,7 +32,8 @@ class YearFundsTest {
     void needSixHundredAYearForThreeYears() {
         money = new MoneyScene(beans);
         overview = "/initiatives/" + money.stage.initiative();
-        jdbc.sql("INSERT INTO resource_plan (initiative, yearly_budget, currency, years, told_at) VALUES (?, 600, 'COP', 3, now())")
+        jdbc.sql(
+                        "INSERT INTO resource_plan (initiative, yearly_budget, currency, years, told_at) VALUES (?, 600, 'COP', 3, now())")
                 .param(money.stage.initiative())
                 .update();
         money.pledge(100, "due", money.today);
@@ -55,7 +56,10 @@ class YearFundsTest {
         JsonNode nextYear = money.get(money.path() + "/status?year=" + (money.today.getYear() + 1));
         assertThat(nextYear.at("/money/0/needed").asInt()).isEqualTo(600);
         assertThat(nextYear.path("dimensions")).hasToString(levels);
-        assertThat(money.get("/api/portfolio").at("/items/0/health/money/0/needed").asInt()).isEqualTo(1800);
+        assertThat(money.get("/api/portfolio")
+                        .at("/items/0/health/money/0/needed")
+                        .asInt())
+                .isEqualTo(1800);
     }
 
     @Test
@@ -100,14 +104,16 @@ class YearFundsTest {
     /** A plan for this year that is not approved, with one action for each amount. */
     private UUID plan(int... amounts) {
         UUID id = UUID.randomUUID();
-        jdbc.sql("""
+        jdbc.sql(
+                        """
                 INSERT INTO operation_year (id, initiative, year, status, first_quarter, begun_at)
                 VALUES (?, ?, ?, 'PLANNING', 1, now())
                 """)
                 .params(id, money.stage.initiative(), money.today.getYear())
                 .update();
         for (int i = 0; i < amounts.length; i++) {
-            jdbc.sql("""
+            jdbc.sql(
+                            """
                     INSERT INTO operation_action
                       (id, year, position, axis, name, deliverable, owner, starts_on, ends_on, money, status)
                     VALUES (?, ?, ?, 'INNOVATION', 'Feria', 'Informe', 'Ana', ?, ?, ?, 'PLANNED')

@@ -9,7 +9,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.platform.TaxId;
 import org.hito.platform.TooLarge;
-import org.hito.project.register.Project;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Mapping;
@@ -37,7 +36,8 @@ class AccountingFileTest {
 
     @Test
     void aTypeColumnWithTitlesBalancesAndTotals() {
-        AccountingFile file = read("""
+        AccountingFile file = read(
+                """
                 CÁMARA DE COMERCIO;;;;
                 Movimiento de marzo;;;;
 
@@ -54,7 +54,10 @@ class AccountingFileTest {
 
     @Test
     void separateColumnsAndSignedAmounts() {
-        assertThat(outcomes(read("""
+        assertThat(
+                        outcomes(
+                                read(
+                                        """
                         Date,Funder,Memo,Money in,Money out
                         2026-03-13,Alcaldía,Grant,"1,500,000.00",0
                         2026-03-20,Alcaldía,Print,-,"(250,000.50)"
@@ -66,7 +69,8 @@ class AccountingFileTest {
 
     @Test
     void theMeaningOfADebitIsAskedAndAThirdPartyIsContributorOrPayee() {
-        String text = """
+        String text =
+                """
                 Fecha elaboración;Identificación;Nombre del tercero;Débito;Crédito
                 13/03/2026;890905211;MUNICIPIO;1500000;0
                 20/03/2026;900123456;Imprenta;0;250000,5
@@ -81,7 +85,10 @@ class AccountingFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
             Ingreso;5;Telares;;;              | RECEIVED 2026-03-13 5 Telares S.A.S. · Ferias
             Ingreso;5;Telares;marca;;         | RECEIVED 2026-03-13 5 Telares S.A.S. · Diseño de marca · Marca
             Gasto;5;Telares;;pr-2026-001;     | SPENT 2026-03-13 5 Telares S.A.S. · Diseño de marca · Marca
@@ -106,7 +113,10 @@ class AccountingFileTest {
 
     @Test
     void severalPledgesAreAmbiguousAndAMonthIsNoDay() {
-        assertThat(outcomes(read("""
+        assertThat(
+                        outcomes(
+                                read(
+                                        """
                         Fecha;Tipo;Valor;Aportante
                         13/03/2026;Ingreso;5;Telares
                         marzo 2026;Ingreso;5;Alcaldía
@@ -122,10 +132,8 @@ class AccountingFileTest {
 
     private static List<String> outcomes(AccountingFile file) {
         return Stream.concat(
-                        file.rows().stream()
-                                .map(AccountingRow::values)
-                                .map(it -> "%s %s %s %s"
-                                        .formatted(it.kind(), it.day(), it.amount().toPlainString(), it.source())),
+                        file.rows().stream().map(AccountingRow::values).map(it -> "%s %s %s %s"
+                                .formatted(it.kind(), it.day(), it.amount().toPlainString(), it.source())),
                         file.problems().values().stream().map(it -> it.key().replace("accounting.problem.", "")))
                 .toList();
     }

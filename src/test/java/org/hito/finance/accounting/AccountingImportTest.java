@@ -141,7 +141,8 @@ class AccountingImportTest {
                 .mapToObj(it -> row(it, "Ingreso;5;Giro;;"))
                 .collect(Collectors.joining());
         Map<UUID, String> uploads = Stream.of(money.stage.director(), money.member("PROFESSIONAL"))
-                .collect(Collectors.toMap(it -> it, it -> upload(201, it, file).path("id").asString()));
+                .collect(Collectors.toMap(
+                        it -> it, it -> upload(201, it, file).path("id").asString()));
 
         ExecutorService threads = Executors.newFixedThreadPool(2);
         List<CompletableFuture<JsonNode>> confirmations = uploads.entrySet().stream()

@@ -43,6 +43,7 @@ class IdempotencyRulesTest {
     /** Fields that look like secrets but are not. A webhook's URL is only hashed, so that another URL gives 409. */
     private static final Set<String> HARMLESS = Set.of(
             "CommunityJson.address",
+            "CorrectedRecord.path",
             "NetworkPages.address",
             "SentCommunity.address",
             "WebhookChange.url",

@@ -76,7 +76,18 @@ class DisclosureTest {
                 ZERO,
                 List.of(share));
         FunderStatement statement = new FunderStatement(
-                null, DAY, DAY, "", List.of(), List.of(), List.of(account), List.of(), List.of(), List.of(), List.of(), null);
+                null,
+                DAY,
+                DAY,
+                "",
+                List.of(),
+                List.of(),
+                List.of(account),
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                null);
         return new Disclosure(statement, organisation -> true)
                 .includes(new HistoryEntry("", 1, Instant.EPOCH, null, null, event, null, Map.of(), data, ""));
     }

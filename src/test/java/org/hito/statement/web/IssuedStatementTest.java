@@ -109,7 +109,8 @@ class IssuedStatementTest {
         assertThat(JSON.readTree(file(next, "json")).path("differences")).hasSize(3);
         PdfUa.mustHold(file(next, "pdf"));
         assertThat(DownloadedText.of(file(next, "pdf"))).contains("Olvidado");
-        assertThat(lastSheet(next, 0)).hasSizeGreaterThan(3).anyMatch(it -> it.toString().contains("Olvidado"));
+        assertThat(lastSheet(next, 0)).hasSizeGreaterThan(3).anyMatch(it -> it.toString()
+                .contains("Olvidado"));
         assertThat(differences()).isEmpty();
         assertThat(notices()).isEmpty();
 
@@ -333,7 +334,10 @@ class IssuedStatementTest {
     }
 
     private List<Difference> tampered(JsonNode issued) {
-        return beans.getBean(RecordCheck.class).in(Set.of(AuditStream.SYSTEM), Set.of("statement", "annulment")).stream()
+        return beans
+                .getBean(RecordCheck.class)
+                .in(Set.of(AuditStream.SYSTEM), Set.of("statement", "annulment"))
+                .stream()
                 .filter(it -> it.toString().contains(id(issued)))
                 .toList();
     }
@@ -343,7 +347,8 @@ class IssuedStatementTest {
     }
 
     private byte[] download(String address) {
-        return Answer.bytes(money.api.mvc(), 200, get(address).with(money.api.as().person(money.stage.director())));
+        return Answer.bytes(
+                money.api.mvc(), 200, get(address).with(money.api.as().person(money.stage.director())));
     }
 
     private List<Row> lastSheet(JsonNode issued, int fromEnd) throws IOException {

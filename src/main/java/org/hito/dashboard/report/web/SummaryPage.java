@@ -37,7 +37,8 @@ class SummaryPage {
             @RequestParam(defaultValue = "false") boolean mine,
             Model model) {
         Filter filter = new Filter(status, phase, q, late, mine);
-        GatherReport.Preview preview = gather.preview(filter, INITIATIVES, calendar.today().getYear());
+        GatherReport.Preview preview =
+                gather.preview(filter, INITIATIVES, calendar.today().getYear());
         model.addAttribute("filter", filter);
         model.addAttribute("filtered", !filter.equals(Filter.ALL));
         model.addAttribute("summary", preview.summary());

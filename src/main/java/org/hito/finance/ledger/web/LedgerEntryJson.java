@@ -43,8 +43,8 @@ record LedgerEntryJson(
         List<String> evidence,
         Instant recordedAt,
         boolean annulled,
- @Nullable Annulment annulment,
- @Nullable UUID replaces) {
+        @Nullable Annulment annulment,
+        @Nullable UUID replaces) {
 
     static LedgerEntryJson of(LedgerEntry it) {
         return of(it, null, null);
@@ -70,6 +70,8 @@ record LedgerEntryJson(
                 it.category(),
                 it.evidence(),
                 it.recordedAt(),
-                it.annulled(), annulment, replaces);
+                it.annulled(),
+                annulment,
+                replaces);
     }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.audit.record.Aspect;
 import org.hito.audit.record.LiveColumn.Lookup;
 import org.hito.audit.record.LiveColumn.Type;
 import org.hito.audit.record.LiveTable;
@@ -14,9 +15,9 @@ import org.hito.finance.ledger.Movement;
 import org.hito.finance.ledger.Spendings;
 import org.springframework.stereotype.Component;
 
-/** The live tables of pledges, receipts and expenses. */
+/** Declares the ledger: the page of an entry, and the live tables of pledges, receipts and expenses. */
 @Component
-class MoneyLiveTables implements RecordDeclaration {
+class LedgerRecords implements RecordDeclaration {
 
     private record Figures(Contribution contribution, Balances.Balance balance) {}
 
@@ -29,7 +30,7 @@ class MoneyLiveTables implements RecordDeclaration {
     private final Balances balances;
     private final ProjectsFunded funded;
 
-    MoneyLiveTables(ContributionTable contributions, Balances balances, ProjectsFunded funded) {
+    LedgerRecords(ContributionTable contributions, Balances balances, ProjectsFunded funded) {
         this.contributions = contributions;
         this.balances = balances;
         this.funded = funded;
@@ -39,6 +40,8 @@ class MoneyLiveTables implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.withoutTable("ledger")
                 .readableBy(ReadRule.TEAM)
+                .address("/movements/{id}")
+                .with(new Aspect.Title("SELECT id, concept FROM finance_movement_entered WHERE id = ANY (:ids)"))
                 .liveTable(contributions())
                 .liveTable(receipts())
                 .liveTable(expenses())
