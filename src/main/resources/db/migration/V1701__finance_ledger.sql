@@ -10,6 +10,7 @@ CREATE TABLE contribution_change (
   kind          text NOT NULL CHECK (kind IN ('CORRECTED', 'RESCHEDULED', 'WRITTEN_OFF')),
   day           date NOT NULL,
   written_off   numeric NOT NULL CHECK (written_off >= 0),
+  fields        text[] NOT NULL,
   amount_before numeric NOT NULL,
   due_before    date,
   terms_before  text NOT NULL,

@@ -57,7 +57,7 @@ public class ComparedColumnsTest {
             encounter_deal | channel
             annulment | grounds replaced_by person at
             contribution | pledged_on first_due
-            contribution_change | contribution kind day written_off amount_before due_before terms_before grounds person at
+            contribution_change | contribution kind day written_off fields amount_before due_before terms_before grounds person at
             contribution_movement | contribution kind told_by
             finance_statement | initiatives chosen figures reported
             finance_statement_file | statement format content

@@ -61,7 +61,10 @@ class MoneyDoubtsTest {
         assertThat(codes(200, path + "/spendings", money.entryData(50))).containsExactly("UNUSUAL_AMOUNT");
         assertThat(codes(201, "/api/contributions", money.pledgeData(1000, "due", money.today.plusYears(20))))
                 .containsExactly("DISTANT_DATE");
-        money.pledge(1000);
+        assertThat(codes(201, "/api/contributions", money.pledgeData(1000, "due", money.today.minusYears(4))))
+                .containsExactly("DUE_BEFORE_PLEDGE");
+        assertThat(codes(200, path + "/spendings", money.entryData(5, "day", money.today.minusDays(1))))
+                .containsExactly("BEFORE_RECEIPTS");
         assertThat(codes(201, "/api/contributions", money.pledgeData(10_000))).containsExactly("UNUSUAL_AMOUNT");
     }
 

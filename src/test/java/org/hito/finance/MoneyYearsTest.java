@@ -39,6 +39,7 @@ class MoneyYearsTest {
         money.reschedule(422, pledge, lastYear);
         JsonNode moved = money.reschedule(200, pledge, money.today.plusYears(1));
 
+        money.correct(200, "contribution", pledge, "due", money.today.plusYears(1).withDayOfYear(1).plusDays(money.today.getDayOfYear() == 1 ? 1 : 0));
         assertThat(moved.path("firstDue").asString()).isEqualTo(lastYear.toString());
         assertThat(funding()).isEqualTo("ON_TRACK");
         assertThat(List.of(pledgedIn(-1), pledgedIn(0), pledgedIn(1))).containsExactly(50L, 0L, 30L);
@@ -130,12 +131,12 @@ class MoneyYearsTest {
         money.spend(pledge, 10, "budgetLine", "Nómina");
         money.spend(pledge, 20, "budgetLine", "NOMINA");
         money.spend(pledge, 7, "budgetLine", "Abogado");
-        money.spend(pledge, 1);
+        money.spend(pledge, 1, "budgetLine", "Nómina", "day", money.today.minusYears(1));
         String lines = money.path() + "/funding/budget-lines";
 
         JsonNode ofCouncil = money.api.get(beans.getBean(CreationScene.class).chair(money.stage), lines);
 
-        assertThat(money.get(lines).findValuesAsString("operations")).containsExactly("30", "7", "1");
+        assertThat(money.get(lines).findValuesAsString("operations")).containsExactly("31", "7");
         assertThat(ofCouncil.findValuesAsString("operations")).containsExactly("30", "8");
         assertThat(ofCouncil.toString()).doesNotContain("Abogado");
     }

@@ -49,7 +49,8 @@ final class ChangeComparisons {
                         Comparison.STATUS,
                         "changedOn",
                         "writtenOff",
-                        "amountBefore",
+                        "changedTerms",
+"amountBefore",
                         "dueBefore",
                         "termsBefore",
                         "grounds",
@@ -62,6 +63,7 @@ final class ChangeComparisons {
                         """
                         SELECT x.id AS change, x.contribution, c.initiative, x.kind AS status, x.day AS "changedOn",
                           x.written_off AS "writtenOff", x.amount_before AS "amountBefore", x.due_before AS "dueBefore",
+                          to_jsonb(x.fields)::text AS "changedTerms:json",
                           x.terms_before AS "termsBefore", x.grounds, x.at AS "recordedAt", x.person AS actor
                         FROM contribution_change x JOIN contribution c ON c.id = x.contribution
                         """),

@@ -182,7 +182,7 @@ class ContributionTable {
                         """
                         UPDATE contribution SET organisation = ?, source = ?, in_kind = ?, quantity = ?, unit = ?, valuation = ?, amount = ?,
                           currency = ?, signed = ?, due = ?, valid_from = ?, until = ?, purpose = ?, evidence = ?,
-                          first_due = CASE WHEN due = ? THEN first_due END
+                          first_due = nullif(first_due, ?::date)
                         WHERE id = ?
                         """)
                 .params(values)

@@ -5,6 +5,7 @@ import org.hito.finance.ledger.AmountDoubts;
 import org.hito.finance.ledger.Movement;
 import org.hito.platform.Doubts;
 import org.hito.platform.web.Amounts;
+import org.hito.platform.web.Moments;
 import org.springframework.stereotype.Component;
 
 /** Raises the doubts about a receipt or a direct expense that is about to be stored. */
@@ -15,12 +16,16 @@ class MovementDoubts {
     private final Balances balances;
     private final Doubts doubts;
     private final Amounts amounts;
+    private final MovementTable movements;
+    private final Moments moments;
 
-    MovementDoubts(AmountDoubts general, Balances balances, Doubts doubts, Amounts amounts) {
+    MovementDoubts(AmountDoubts general, Balances balances, Doubts doubts, Amounts amounts, MovementTable movements, Moments moments) {
         this.general = general;
         this.balances = balances;
         this.doubts = doubts;
         this.amounts = amounts;
+        this.movements = movements;
+        this.moments = moments;
     }
 
     void check(Contribution contribution, Movement movement) {
@@ -31,6 +36,8 @@ class MovementDoubts {
             if (amount.compareTo(balance) > 0) {
                 doubts.raise(
                         "ABOVE_BALANCE", amounts.of(balance, currency), amounts.of(amount.subtract(balance), currency));
+            } else if (movement.day().isBefore(moments.today())) {
+                checkCashOnDay(contribution, movement);
             }
             general.checkInvoice(contribution.initiative(), movement.payee(), movement.invoiceNumber());
         } else if (amount.compareTo(contribution.unreceived()) > 0) {
@@ -38,5 +45,16 @@ class MovementDoubts {
         }
         general.checkMovement(contribution.initiative(), contribution.id(), movement.kind(), amount, currency);
         general.checkDate(movement.day());
+    }
+
+    /** A statement up to that day would show a negative balance. */
+    private void checkCashOnDay(Contribution contribution, Movement expense) {
+        BigDecimal cash = movements.of(contribution.id()).stream()
+                .filter(it -> !it.day().isAfter(expense.day()))
+                .map(it -> it.kind() == Movement.Kind.RECEIVED ? it.amount() : it.amount().negate())
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        if (expense.amount().compareTo(cash) > 0) {
+            doubts.raise("BEFORE_RECEIPTS", moments.day(expense.day()), amounts.of(cash.max(BigDecimal.ZERO), contribution.currency()));
+        }
     }
 }

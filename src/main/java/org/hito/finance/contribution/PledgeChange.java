@@ -3,6 +3,7 @@ package org.hito.finance.contribution;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.UUID;
 import org.hito.organisation.register.Plain;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A correction, rescheduling or write-off of a pledge.
  *
  * @param writtenOff zero unless it is a write-off
+ * @param fields the keys, in the form {@code record-contribution}, of the terms that it changed
  * @param termsBefore see {@link Promise#terms}
  */
 public record PledgeChange(
@@ -19,7 +21,8 @@ public record PledgeChange(
         Kind kind,
         LocalDate day,
         BigDecimal writtenOff,
-        BigDecimal amountBefore,
+        List<String> fields,
+BigDecimal amountBefore,
         @Nullable LocalDate dueBefore,
         String termsBefore,
         String grounds,

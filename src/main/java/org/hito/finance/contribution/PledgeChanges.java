@@ -63,14 +63,14 @@ public class PledgeChanges {
                         PledgeChange::contribution, Collectors.mapping(PledgeChange::termsBefore, Collectors.toSet())));
     }
 
-    PledgeChange add(Contribution before, PledgeChange.Kind kind, BigDecimal writtenOff, String grounds) {
+    PledgeChange add(Contribution before, PledgeChange.Kind kind, BigDecimal writtenOff, List<String> fields, String grounds) {
         PledgeChange it = new PledgeChange(
                 UUID.randomUUID(),
                 before.id(),
                 kind,
                 calendar.today(),
                 writtenOff,
-                before.amount(),
+                fields, before.amount(),
                 before.due(),
                 Promise.of(before).terms(),
                 grounds,
@@ -80,12 +80,13 @@ public class PledgeChanges {
         jdbc.sql(
                         """
                         INSERT INTO contribution_change
-                          (id, contribution, kind, day, written_off, amount_before, due_before, terms_before, grounds, person, at)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                          (id, contribution, kind, day, written_off, amount_before, due_before, terms_before, grounds, person, at, fields)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .params(it.id(), it.contribution(), kind.name(), it.day(), it.writtenOff(), it.amountBefore())
                 .param(it.dueBefore())
                 .params(it.termsBefore(), grounds, it.person(), Timestamp.from(it.at()))
+.param(fields.toArray(String[]::new))
                 .update();
         return it;
     }

@@ -17,6 +17,7 @@ import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.period.DirectorNotices;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.correction.Correctable;
@@ -41,6 +42,7 @@ class PledgeCorrections implements Correctable<Contribution> {
     private final ContributionTrail trail;
     private final TeamAccess team;
     private final DirectorNotices director;
+    private final CommunityCalendar calendar;
 
     PledgeCorrections(
             ContributionList list,
@@ -55,7 +57,7 @@ class PledgeCorrections implements Correctable<Contribution> {
             Annulments annulments,
             ContributionTrail trail,
             TeamAccess team,
-            DirectorNotices director) {
+            DirectorNotices director, CommunityCalendar calendar) {
         this.list = list;
         this.table = table;
         this.form = form;
@@ -69,6 +71,7 @@ class PledgeCorrections implements Correctable<Contribution> {
         this.trail = trail;
         this.team = team;
         this.director = director;
+        this.calendar = calendar;
     }
 
     @Override
@@ -128,7 +131,11 @@ class PledgeCorrections implements Correctable<Contribution> {
         UUID organisation = typed.contributor().strip().equals(before.contributor())
                 ? before.organisation()
                 : contributors.resolve(before.initiative(), typed.contributor());
-        Promise terms = typed.by(organisation).usable(before.from(), before.until());
+        // As in a new pledge, an empty date means the day on which it was recorded.
+        LocalDate pledgedOn = typed.pledgedOn() == null && before.pledgedOn() != null
+                ? calendar.dayOf(before.promisedAt())
+                : typed.pledgedOn();
+        Promise terms = typed.by(organisation).usable(before.from(), before.until()).on(pledgedOn);
         if (terms.equals(Promise.of(before))) {
             throw StateMoved.slip("problem.record-unchanged");
         }
@@ -159,10 +166,9 @@ class PledgeCorrections implements Correctable<Contribution> {
         if (pledgedOn != null && !pledgedOn.equals(before.pledgedOn())) {
             refuse("problem.contribution-earlier-movements", before, it -> it.day()
                     .isBefore(pledgedOn));
-            doubts.checkDate(pledgedOn);
         }
-        if (terms.due() != null && !terms.due().equals(before.due())) {
-            doubts.checkDate(terms.due());
+        if (!Objects.equals(pledgedOn, before.pledgedOn()) || !Objects.equals(terms.due(), before.due())) {
+            doubts.checkDates(pledgedOn, terms.due());
         }
         if (terms.amount().compareTo(before.writtenOff()) < 0) {
             throw new StateMoved("problem.contribution-below-write-off", before.writtenOff(), before.currency());

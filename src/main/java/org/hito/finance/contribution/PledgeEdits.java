@@ -1,6 +1,7 @@
 package org.hito.finance.contribution;
 
 import java.math.BigDecimal;
+import java.util.List;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
@@ -30,7 +31,8 @@ class PledgeEdits {
 
     /** Call it after the contribution's own row has been changed. Returns the contribution as it is now. */
     Contribution record(Contribution before, PledgeChange.Kind kind, BigDecimal writtenOff, String grounds) {
-        PledgeChange change = changes.add(before, kind, writtenOff, grounds);
+        List<String> fields = Promise.of(before).differences(Promise.of(contributions.get(before.id())));
+        PledgeChange change = changes.add(before, kind, writtenOff, fields, grounds);
         Contribution after = keepingFirm(before);
         trail.edited(after, change, movements.byForm(before.id()));
         return after;

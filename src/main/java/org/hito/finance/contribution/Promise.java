@@ -3,8 +3,13 @@ package org.hito.finance.contribution;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.organisation.register.Plain;
@@ -155,6 +160,23 @@ public record Promise(
         return UUID.nameUUIDFromBytes(all.getBytes(StandardCharsets.UTF_8))
                 .toString()
                 .replace("-", "");
+    }
+
+    /** The keys, in the form {@code record-contribution}, of the terms in which the other promise differs. */
+    List<String> differences(Promise other) {
+        Map<String, Function<Promise, @Nullable Object>> terms = new LinkedHashMap<>();
+        terms.put("contributor", Promise::organisation);
+        terms.put("source", Promise::source);
+        terms.put("inKind", it -> Arrays.asList(it.inKind, it.measure));
+        terms.put("amount", Promise::amount);
+        terms.put("currency", Promise::currency);
+        terms.put("pledgedOn", Promise::pledgedOn);
+        terms.put("due", Promise::due);
+        terms.put("purpose", Promise::purpose);
+        terms.put("signed", Promise::signed);
+        terms.put("evidence", Promise::evidence);
+        terms.values().removeIf(it -> Objects.equals(it.apply(this), it.apply(other)));
+        return List.copyOf(terms.keySet());
     }
 
     /** The same giver gives the same for the same purpose; amount and days may differ. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
 import org.hito.finance.ledger.AmountDoubts;
 import org.hito.finance.period.MoneyChanges;
@@ -98,7 +97,7 @@ public class RecordContribution implements FormCommand<OwnInitiatives, Contribut
         projects.lock(form.projectId());
         projects.takes(form.projectId()).require();
         doubts.checkPledge(initiative, null, form.amount(), form.currency());
-        Stream.of(form.pledgedOn(), form.due()).filter(Objects::nonNull).forEach(doubts::checkDate);
+        doubts.checkDates(form.pledgedOn(), form.due());
         Promise promise = form.by(contributors.resolve(initiative, form.contributor()))
                 .on(Objects.requireNonNullElseGet(form.pledgedOn(), calendar::today));
         return contributions.promise(initiative, form.projectId(), FORM, promise, form.grounds());

@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.platform.Doubts;
 import org.hito.platform.PlainName;
 import org.hito.platform.web.Amounts;
@@ -95,6 +96,14 @@ public class AmountDoubts {
                         .equals(PlainName.withoutLegalForm(payee)))
                 .findFirst()
                 .ifPresent(it -> doubts.raise("DUPLICATE_INVOICE", invoice, payee, titles.of(it)));
+    }
+
+    /** @param pledgedOn null unless the user has stated it */
+    public void checkDates(@Nullable LocalDate pledgedOn, @Nullable LocalDate due) {
+        Stream.of(pledgedOn, due).filter(Objects::nonNull).forEach(this::checkDate);
+        if (pledgedOn != null && due != null && due.isBefore(pledgedOn)) {
+            doubts.raise("DUE_BEFORE_PLEDGE", moments.day(due));
+        }
     }
 
     public void checkDate(LocalDate day) {

@@ -30,12 +30,15 @@ public record BudgetLineTotal(
         projects = Plain.number(projects);
     }
 
-    /** A line with only one expense would show that expense, so it is named only to those who may read it. */
+    /**
+     * A line with only one expense in a year would show that expense, so it is named only to those who may read it. This holds in
+     * the sum of all years too, or subtracting the other years would reveal it.
+     */
     static List<BudgetLineTotal> of(Collection<MovementSum> sums, BooleanSupplier readsEntries) {
         Collection<List<MovementSum>> cells = sums.stream()
                 .filter(it -> !it.receipt())
                 .collect(Collectors.groupingBy(
-                        it -> List.of(it.line(), it.ofProject()), LinkedHashMap::new, Collectors.toList()))
+                        it -> List.of(it.line(), it.ofProject(), it.year()), LinkedHashMap::new, Collectors.toList()))
                 .values();
         List<BudgetLineTotal> lines = new ArrayList<>();
         for (List<MovementSum> cell : cells) {

@@ -67,13 +67,13 @@ public class FundingPeriods {
         Map<UUID, List<Contribution>> pledges = summaries.contributions(initiatives);
         Map<UUID, List<MovementSum>> movements = movements(initiatives);
         Map<UUID, BigDecimal> approved = year == null ? Map.of() : budgets.of(initiatives, year);
-        Set<UUID> ended = year == null ? Set.of() : endedBy(initiatives, year);
+        Set<UUID> inactive = year == null ? Set.of() : inactiveIn(initiatives, year);
         return initiatives.stream()
                 .collect(Collectors.toMap(
                         it -> it,
                         it -> FundingPeriod.of(
                                 year,
-                                ended.contains(it) ? null : need(year, approved.get(it), plans.get(it)),
+                                inactive.contains(it) ? null : need(year, approved.get(it), plans.get(it)),
                                 approved.containsKey(it),
                                 pledges.getOrDefault(it, List.of()),
                                 movements.getOrDefault(it, List.of()),
@@ -88,12 +88,11 @@ public class FundingPeriods {
                         .anyMatch(it -> it.initiative().equals(initiative));
     }
 
-    /** An initiative needs no money in the year of its end or later, so its budget must not add to the gap of those years. */
-    private Set<UUID> endedBy(Collection<UUID> ids, int year) {
+    /** An initiative needs no money before the year of its registration, nor from the year of its end on. */
+    private Set<UUID> inactiveIn(Collection<UUID> ids, int year) {
         return register.all(ids).stream()
-                .filter(it -> !it.status().open())
-                .filter(it ->
-                        it.closedAt() == null || calendar.dayOf(it.closedAt()).getYear() <= year)
+                .filter(it -> year < calendar.dayOf(it.registeredAt()).getYear()
+                        || (it.closedAt() != null && year >= calendar.dayOf(it.closedAt()).getYear()))
                 .map(Initiative::id)
                 .collect(Collectors.toSet());
     }

@@ -1,6 +1,9 @@
 package org.hito.statement.web;
 
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.media.Content;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import org.hito.document.FileDownload;
@@ -13,6 +16,7 @@ import org.hito.platform.PageOf;
 import org.hito.statement.export.StatementFiles;
 import org.hito.statement.funder.FunderStatements;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -53,6 +57,14 @@ class IssuedStatementApi {
     @Operation(
             summary = "Download a file of an issued statement",
             description = "The format is `pdf`, `xlsx` or `json`. A file that no longer has its hash is refused.")
+    @ApiResponse(
+            responseCode = "200",
+            description = "The file",
+            content = {
+                @Content(mediaType = MediaType.APPLICATION_PDF_VALUE),
+                @Content(mediaType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"),
+                @Content(mediaType = MediaType.APPLICATION_JSON_VALUE, schema = @Schema(type = "object"))
+            })
     void issuedStatementFile(
             @PathVariable String id,
             @PathVariable String statement,

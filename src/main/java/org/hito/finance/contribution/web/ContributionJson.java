@@ -98,7 +98,8 @@ public record ContributionJson(
             PledgeChange.Kind kind,
             LocalDate day,
             BigDecimal writtenOff,
-            BigDecimal amountBefore,
+            List<String> fields,
+BigDecimal amountBefore,
             @Nullable LocalDate dueBefore,
             String grounds,
             boolean annulled) {
@@ -109,7 +110,7 @@ public record ContributionJson(
                     it.kind(),
                     it.day(),
                     it.writtenOff(),
-                    it.amountBefore(),
+                    it.fields(), it.amountBefore(),
                     it.dueBefore(),
                     it.grounds(),
                     it.annulled());
