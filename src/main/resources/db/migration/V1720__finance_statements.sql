@@ -18,6 +18,8 @@ CREATE TABLE finance_statement (
 );
 CREATE INDEX finance_statement_organisation ON finance_statement (organisation, number);
 CREATE INDEX finance_statement_initiatives ON finance_statement USING gin (initiatives);
+CREATE TRIGGER finance_statement_points BEFORE INSERT ON finance_statement
+  FOR EACH ROW EXECUTE FUNCTION actor_points_to_living();
 SELECT keep_past('finance_statement');
 
 CREATE TABLE finance_statement_file (
