@@ -46,6 +46,7 @@ class FindingRecords implements RecordDeclaration {
                 .searchable(Searchable.of("finding", "finding it", "it.title", "/findings/{it.id}")
                         .withoutInitiative()
                         .visibleIf(scope -> FindingTable.OWN))
+                .liveTable(FindingLiveTable.of())
                 .parts("finding_step", "finding_handover")
                 .events(
                         "finding.answered",

@@ -131,6 +131,8 @@ class CouncilSessionRecords implements RecordDeclaration {
                         "council.session-represented",
                         "council.usual-agenda-kept")
                 .with(sessionEvents())
+                .liveTable(SessionLiveTables.sessions(access))
+                .liveTable(SessionLiveTables.attendance(access))
                 .processes(READERS, "council-session")
                 .retainedAs(DECISIONS)
                 .page("/sessions/{id}")

@@ -49,6 +49,11 @@ class NeedTable {
         this.select = SELECT.formatted(projects.namesQuery());
     }
 
+    /** Selects every need with its answer and status. */
+    String query() {
+        return select;
+    }
+
     /** Newest first, a page and one row more. */
     List<Need> page(UUID initiative, NeedFilter filter, @Nullable Cursor after, int rows) {
         return jdbc.sql(

@@ -64,6 +64,7 @@ class ResultRecords implements RecordDeclaration {
                         "values of single firms",
                         "They are confidential and never logged. The measurement is compared.")
                 .liveTable(MeasurementLiveTable.of())
+                .liveTable(TargetLiveTable.of())
                 .searchable(Searchable.of("indicator", "results_indicator it", "it.name", "/indicators/{it.id}")
                         .noting("it.unit"))
                 .parts("results_measurement", "results_firm_value")

@@ -101,9 +101,45 @@ class LiveTablesIT {
                 "measurements",
                 each(user, indicators, "/api/indicators/%s/measurements"),
                 "id value date=on source");
+        assertSame(user, "indicator-targets", parts(indicators, "targets"), "value due=by");
+        assertSame(
+                user,
+                "needs",
+                each(user, initiatives, "/api/initiatives/%s/needs"),
+                "id text=what area status=standing organisationName=firm/name answer=answer/kind");
+        List<JsonNode> sessions = each(user, list(user, "/api/sessions"), "/api/sessions/%s");
+        assertSame(user, "sessions", sessions, "id status mode secondCall bodyName=body/name");
+        assertSame(
+                user,
+                "attendance",
+                parts(sessions.stream().filter(it -> it.hasNonNull("started")).toList(), "attendance"),
+                "seat institution mode excused holderName=holder/name attendeeName=attends/name");
         assertSameActions(user, initiatives);
         assertSameGoals(user);
         assertSameMoney(user);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"auditor", "director", "secretary", "council1"})
+    void aFindingIsReadByItsCurrentOwner(String user) {
+        String insert =
+                """
+                WITH added AS (
+                  INSERT INTO finding (id, number, title, words, owner, due, writer, written_at)
+                  VALUES (gen_random_uuid(), 900, 'Sin soporte', 'Falta', '%1$s', DATE '2020-01-01', '%3$s', now())
+                  RETURNING id)
+                INSERT INTO finding_handover (finding, ordinal, owner, due, given_by, at)
+                SELECT id, 1, '%2$s', DATE '2020-02-01', '%3$s', now() FROM added
+                """
+                        .formatted(
+                                as.view("director").id(),
+                                as.view("secretary").id(),
+                                as.view("auditor").id());
+        withChange(user, insert, () -> {
+            assertSame(user, "findings", list(user, "/api/findings"), "id number title status due");
+            assertThat(values(rows(user, "findings"), "number due late").contains("900|2020-02-01|true"))
+                    .isEqualTo(Set.of("auditor", "secretary").contains(user));
+        });
     }
 
     @Test
