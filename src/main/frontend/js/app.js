@@ -11,6 +11,7 @@ import "./copy.js";
 import "./file-size.js";
 import "./frame.js";
 import "./grid.js";
+import "./list.js";
 import "./names.js";
 import "./passkey.js";
 import "./pictures.js";

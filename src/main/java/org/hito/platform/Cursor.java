@@ -1,5 +1,6 @@
 package org.hito.platform;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -60,6 +61,14 @@ public record Cursor(List<String> parts) {
 
     public long number(int index) {
         return read(index, Long::parseLong);
+    }
+
+    /** Only plain digits: the database rejects a number with a huge exponent. */
+    public BigDecimal decimal(int index) {
+        if (!part(index).matches("-?\\d{1,40}(\\.\\d{1,40})?")) {
+            throw new BadInput("problem.bad-cursor");
+        }
+        return new BigDecimal(part(index));
     }
 
     /** Java reads years that the database cannot store. They begin with a sign. */

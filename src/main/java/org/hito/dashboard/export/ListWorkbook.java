@@ -4,18 +4,15 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.time.ZoneId;
 import java.time.temporal.Temporal;
-import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import org.dhatim.fastexcel.Workbook;
 import org.hito.platform.BadInput;
 import org.hito.platform.web.ListExport;
 import org.hito.platform.web.XlsxSheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
-import org.springframework.context.MessageSourceResolvable;
 
 /** Writes lists as an XLSX workbook. */
 final class ListWorkbook {
@@ -59,19 +56,6 @@ final class ListWorkbook {
     }
 
     private String text(Object value) {
-        if (value instanceof MessageSourceResolvable message) {
-            return texts.getMessage(message, locale);
-        }
-        if (value instanceof Enum<?> constant) {
-            String type = constant.getDeclaringClass().getSimpleName();
-            return text(ListExport.text(type + "." + constant.name(), "status." + constant.name()));
-        }
-        if (value instanceof Boolean yes) {
-            return text(ListExport.text(yes ? "export.yes" : "export.no"));
-        }
-        if (value instanceof Collection<?> several) {
-            return several.stream().map(this::text).collect(Collectors.joining("; "));
-        }
-        return value.toString();
+        return ListExport.translate(value, texts, locale);
     }
 }

@@ -16,6 +16,8 @@ import org.hito.platform.PageOf;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.hito.platform.SearchWords;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
@@ -112,6 +114,14 @@ public class LedgerEntries {
         return PageOf.cut(query.query(ROW).list(), limit, it -> Cursor.of(it.day(), it.recordedAt(), it.id()));
     }
 
+    /** The same entries for the list page. */
+    public SqlSource<LedgerEntry> source(@Nullable UUID initiative, LedgerFilter filter) {
+        String rows = "SELECT * " + from(initiative, filter);
+        return SqlSource.of(jdbc, withNames(rows), ROW)
+                .bind(it -> bind(it, initiative, filter))
+                .descending(SortKey.date("day"), SortKey.time("recorded_at"));
+    }
+
     /** The sums of all pages. */
     public List<LedgerTotal> totals(@Nullable UUID initiative, LedgerFilter filter) {
         String sql =
@@ -128,13 +138,16 @@ public class LedgerEntries {
     }
 
     private StatementSpec select(String rows) {
-        return jdbc.sql(
-                """
+        return jdbc.sql(withNames(rows) + NEWEST_FIRST);
+    }
+
+    private static String withNames(String rows) {
+        return """
                 SELECT m.*, %s AS contributor, (SELECT name FROM initiative_view i WHERE i.id = m.initiative) AS initiative_name,
                   (SELECT name FROM finance_project p WHERE p.id = m.project) AS project_name
-                FROM (%s) m %s
+                FROM (%s) m
                 """
-                        .formatted(CONTRIBUTOR, rows, NEWEST_FIRST));
+                        .formatted(CONTRIBUTOR, rows);
     }
 
     private static String from(@Nullable UUID initiative, LedgerFilter filter) {

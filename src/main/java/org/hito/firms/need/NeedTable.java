@@ -8,6 +8,8 @@ import org.hito.initiative.InitiativeProjects;
 import org.hito.platform.Cursor;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -75,6 +77,16 @@ class NeedTable {
                 .param("rows", rows)
                 .query(ROW)
                 .list();
+    }
+
+    /** @param firm null for all firms */
+    SqlSource<Need> source(UUID initiative, @Nullable UUID firm) {
+        String where = " WHERE initiative = :initiative" + (firm == null ? "" : " AND organisation = :firm");
+        return SqlSource.of(jdbc, select + where, ROW)
+                .countedBy("SELECT id, at FROM business_need" + where)
+                .param("initiative", initiative)
+                .param("firm", firm)
+                .descending(SortKey.time("at"));
     }
 
     /** All of an initiative. */

@@ -10,6 +10,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
+import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.Past;
 import org.hito.workflow.task.StartFormPage;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,12 @@ public class Needs implements SubjectLoader<Need> {
                 table.page(initiative, filter, Cursor.parse(after, 2), limit + 1),
                 limit,
                 it -> Cursor.of(it.at(), it.id()));
+    }
+
+    /** For the list page, newest first. */
+    public SqlSource<Need> source(UUID initiative, @Nullable UUID firm) {
+        access.atWork(initiative);
+        return table.source(initiative, firm);
     }
 
     /** All of an initiative, for rules. */

@@ -5,13 +5,16 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
 import org.springframework.context.MessageSourceResolvable;
 import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.ui.Model;
@@ -75,6 +78,24 @@ public final class ListExport<T> {
     /** A cell with the first of these message keys that exists. */
     public static MessageSourceResolvable text(String... keys) {
         return new DefaultMessageSourceResolvable(keys);
+    }
+
+    /** The text of a cell: messages, constants and booleans are translated, and collections are joined. */
+    public static String translate(Object value, MessageSource texts, Locale locale) {
+        if (value instanceof MessageSourceResolvable message) {
+            return texts.getMessage(message, locale);
+        }
+        if (value instanceof Enum<?> constant) {
+            String type = constant.getDeclaringClass().getSimpleName();
+            return texts.getMessage(text(type + "." + constant.name(), "status." + constant.name()), locale);
+        }
+        if (value instanceof Boolean yes) {
+            return texts.getMessage(text(yes ? "export.yes" : "export.no"), locale);
+        }
+        if (value instanceof Collection<?> several) {
+            return several.stream().map(it -> translate(it, texts, locale)).collect(Collectors.joining("; "));
+        }
+        return value.toString();
     }
 
     public static boolean isRequested(HttpServletRequest request) {

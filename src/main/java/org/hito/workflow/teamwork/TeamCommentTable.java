@@ -7,6 +7,8 @@ import java.util.UUID;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
 import org.hito.platform.Rows;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -36,6 +38,13 @@ class TeamCommentTable {
 
     PageOf<TeamComment> in(UUID initiative, @Nullable String after, int limit) {
         return page("c.initiative = :id", initiative, after, limit);
+    }
+
+    SqlSource<TeamComment> source(UUID initiative) {
+        return SqlSource.of(jdbc, SELECT + "WHERE c.initiative = :initiative", ROW)
+                .countedBy("SELECT id, at FROM inbox_comment WHERE initiative = :initiative")
+                .param("initiative", initiative)
+                .descending(SortKey.time("at"));
     }
 
     private PageOf<TeamComment> page(String condition, UUID id, @Nullable String after, int limit) {

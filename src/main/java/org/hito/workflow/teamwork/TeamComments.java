@@ -9,6 +9,7 @@ import org.hito.initiative.RecordAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
+import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -59,6 +60,17 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
     public PageOf<TeamComment> in(UUID initiative, @Nullable String after, int limit) {
         access.requireRead(TeamworkRecords.COMMENTS, initiative);
         return table.in(initiative, after, limit);
+    }
+
+    /** For the list page, newest first. */
+    public SqlSource<TeamComment> source(UUID initiative) {
+        access.requireRead(TeamworkRecords.COMMENTS, initiative);
+        return table.source(initiative);
+    }
+
+    /** Whether the current user may write comments in this initiative. */
+    public boolean mayWrite(UUID initiative) {
+        return colleagues.permission(initiative).isGranted();
     }
 
     /** For the template of a record that has already been loaded. Null if there is nothing to read or to do. */

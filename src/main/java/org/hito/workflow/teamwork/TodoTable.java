@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.initiative.Team;
-import org.hito.platform.Cursor;
-import org.hito.platform.PageOf;
 import org.hito.platform.Rows;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -44,28 +44,19 @@ class TodoTable {
                 .optional();
     }
 
-    PageOf<Todo> of(UUID initiative, boolean done, @Nullable String after, int limit) {
-        return page("t.initiative = :id AND t.done = " + done, initiative, after, limit);
+    SqlSource<Todo> of(UUID initiative, boolean done) {
+        String where = "WHERE t.initiative = :id AND t.done = " + done;
+        return source(where, initiative).countedBy("SELECT id, due FROM inbox_todo t " + where);
     }
 
-    PageOf<Todo> openCreatedBy(UUID person, @Nullable String after, int limit) {
+    SqlSource<Todo> openCreatedBy(UUID person) {
         String inTeam = "EXISTS (SELECT 1 FROM %s m WHERE m.initiative = t.initiative AND m.person = :id)"
                 .formatted(Team.TODAY);
-        return page("t.created_by = :id AND NOT t.done AND i.status <> 'CLOSED' AND " + inTeam, person, after, limit);
+        return source("WHERE t.created_by = :id AND NOT t.done AND i.status <> 'CLOSED' AND " + inTeam, person);
     }
 
-    private PageOf<Todo> page(String condition, UUID id, @Nullable String after, int limit) {
-        Cursor cursor = Cursor.parse(after, 2);
-        List<Todo> rows = jdbc.sql(
-                        ALL + "WHERE " + condition + (cursor == null ? "" : " AND (t.due, t.id) > (:day, :after)")
-                                + " ORDER BY t.due, t.id LIMIT :limit")
-                .param("id", id)
-                .param("day", cursor == null ? null : cursor.day(0))
-                .param("after", cursor == null ? null : cursor.id(1))
-                .param("limit", limit + 1)
-                .query(ROW)
-                .list();
-        return PageOf.cut(rows, limit, it -> Cursor.of(it.due(), it.id()));
+    private SqlSource<Todo> source(String where, UUID id) {
+        return SqlSource.of(jdbc, ALL + where, ROW).param("id", id).ascending(SortKey.date("due"));
     }
 
     Todo add(UUID initiative, AddTodoForm form, UUID creator) {

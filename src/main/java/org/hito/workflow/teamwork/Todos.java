@@ -13,11 +13,10 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.Ids;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
-import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.Past;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Reads to-dos for the current user, and says who may change them. */
@@ -50,14 +49,14 @@ public class Todos implements SubjectLoader<Todo> {
     }
 
     /** The open or the completed to-dos of an initiative, by due date. */
-    public PageOf<Todo> of(UUID initiative, boolean done, @Nullable String after, int limit) {
+    public SqlSource<Todo> of(UUID initiative, boolean done) {
         access.requireRead(TeamworkRecords.TODOS, initiative);
-        return table.of(initiative, done, after, limit);
+        return table.of(initiative, done);
     }
 
     /** The open to-dos that the current user has created, by due date. */
-    public PageOf<Todo> createdByMe(@Nullable String after, int limit) {
-        return table.openCreatedBy(actor.person(), after, limit);
+    public SqlSource<Todo> createdByMe() {
+        return table.openCreatedBy(actor.person());
     }
 
     /** The assignee, the creator and the director may change a to-do. */

@@ -1,5 +1,6 @@
 package org.hito.finance.ledger.web;
 
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.annulment.Annulments;
@@ -8,6 +9,7 @@ import org.hito.finance.ledger.EntryTitles;
 import org.hito.finance.ledger.LedgerEntries;
 import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.ledger.LedgerFilter;
+import org.hito.finance.ledger.Movement;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiative;
@@ -15,14 +17,16 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.ListView;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.PageFilter;
+import org.hito.platform.list.RecordList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestParam;
 
 /** The ledger of one initiative and across initiatives, and the page of one entry. */
 @Controller
@@ -36,6 +40,7 @@ class LedgerPages {
     private final TeamAccess team;
     private final Documents documents;
     private final People people;
+    private final Lists lists;
 
     LedgerPages(
             LedgerEntries entries,
@@ -45,7 +50,7 @@ class LedgerPages {
             InitiativeFrames frames,
             TeamAccess team,
             Documents documents,
-            People people) {
+            People people, Lists lists) {
         this.entries = entries;
         this.titles = titles;
         this.annulments = annulments;
@@ -54,46 +59,76 @@ class LedgerPages {
         this.team = team;
         this.documents = documents;
         this.people = people;
+        this.lists = lists;
     }
 
     @GetMapping("/initiatives/{id}/movements")
     String ofInitiative(
             @PathVariable String id,
             LedgerFilter filter,
-            @RequestParam(required = false) @Nullable String after,
             Model model) {
         Initiative initiative = access.atWork(Ids.ofInitiative(id));
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("mayRecord", team.memberPermission(initiative).isGranted());
-        return list(initiative.id(), filter, after, model);
+        boolean mayRecord = team.memberPermission(initiative).isGranted();
+        model.addAttribute("mayRecord", mayRecord);
+        return show(initiative.id(), filter, mayRecord, model);
     }
 
     @GetMapping("/movements")
-    String all(LedgerFilter filter, @RequestParam(required = false) @Nullable String after, Model model) {
-        return list(null, filter, after, model);
+    String all(LedgerFilter filter, Model model) {
+        return show(null, filter, false, model);
     }
 
-    private String list(@Nullable UUID initiative, LedgerFilter filter, @Nullable String after, Model model) {
-        model.addAttribute("filter", filter);
-        model.addAttribute("page", entries.page(initiative, filter, after, PageLimit.DEFAULT));
-        model.addAttribute("totals", entries.totals(initiative, filter));
-        ListExport.offer(model, "ledger", next -> entries.page(initiative, filter, next, PageLimit.MAX))
-                .column("date", LedgerEntry::day)
-                .column("initiative", LedgerEntry::initiativeName)
-                .column("project", LedgerEntry::projectName)
-                .column("organisation", LedgerEntry::contributor)
-                .column("purpose", LedgerEntry::contributionPurpose)
-                .column("description", LedgerEntry::concept)
-                .column("payee", LedgerEntry::payee)
-                .column("received", it -> it.receipt() ? it.amount() : null)
-                .column("spent", it -> it.receipt() ? null : it.amount())
-                .column("currency", LedgerEntry::currency)
-                .column("in-kind", it -> !it.cash())
-                .column("contractNumber", LedgerEntry::contractNumber)
-                .column("invoiceNumber", LedgerEntry::invoiceNumber)
-                .column("budgetLine", LedgerEntry::budgetLine)
-                .column("annulled", LedgerEntry::annulled);
+    private String show(@Nullable UUID initiative, LedgerFilter filter, boolean mayRecord, Model model) {
+        RecordList<LedgerEntry> list = lists.of("ledger", entries.source(initiative, filter));
+        columns(list, initiative == null);
+        ListView<LedgerEntry> view = list.filter(PageFilter.search("q", "ledger.search"))
+                .filter(PageFilter.number("year", "funding.year"))
+                .filter(PageFilter.select("kind", "ledger.kind", Movement.Kind.values(), "ledger.kind"))
+                .filter(PageFilter.select("funds", "ledger.funds", LedgerFilter.Funds.values(), "ledger.funds"))
+                .filter(PageFilter.checkbox("annulled", "ledger.annulled"))
+                .filter(PageFilter.hidden("project"))
+                .filter(PageFilter.hidden("contribution"))
+                .records("movement", initiative, LedgerEntry::id)
+                .writable(mayRecord && !filter.listsAnnulled())
+                .empty("coins", "ledger.empty.title", "ledger.empty.text")
+                .addTo(model);
+        // Operating funds and project funds are summed apart.
+        model.addAttribute("totals", view.isComplete() ? entries.totals(initiative, filter) : List.of());
         return "finance/ledger";
+    }
+
+    private static void columns(RecordList<LedgerEntry> list, boolean acrossInitiatives) {
+        list.date("date", LedgerEntry::day).sql("day");
+        Column<LedgerEntry> initiative =
+                list.text("initiative", LedgerEntry::initiativeName).sql("initiative_name");
+        if (!acrossInitiatives) {
+            initiative.exportOnly();
+        }
+        Column<LedgerEntry> project =
+                list.text("project", LedgerEntry::projectName).sql("project_name");
+        project.below(list.text("organisation", LedgerEntry::contributor)
+                .heading("ledger.source")
+                .sql("contributor")
+                .ifAbsent("ledger.shared"));
+        list.text("purpose", LedgerEntry::contributionPurpose).exportOnly();
+        list.text("description", LedgerEntry::concept)
+                .title()
+                .heading("funding.concept")
+                .sql("concept")
+                .link(LedgerEntry::page)
+                .drawnBy("finance/ledger :: details");
+        list.text("payee", LedgerEntry::payee).exportOnly();
+        list.money("received", it -> it.receipt() ? it.amount() : null, LedgerEntry::currency)
+                .sql("CASE WHEN kind = 'RECEIVED' THEN amount END");
+        list.money("spent", it -> it.receipt() ? null : it.amount(), LedgerEntry::currency)
+                .sql("CASE WHEN kind = 'SPENT' THEN amount END");
+        list.text("currency", LedgerEntry::currency).exportOnly();
+        list.flag("in-kind", it -> !it.cash()).exportOnly();
+        list.text("contractNumber", LedgerEntry::contractNumber).exportOnly();
+        list.text("invoiceNumber", LedgerEntry::invoiceNumber).exportOnly();
+        list.text("budgetLine", LedgerEntry::budgetLine).exportOnly();
+        list.flag("annulled", LedgerEntry::annulled).exportOnly();
     }
 
     @GetMapping("/movements/{id}")

@@ -14,12 +14,15 @@ import org.hito.firms.abroad.RecordMarketStep;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.PageFilter;
+import org.hito.platform.list.RecordList;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 
 /** Firms of an initiative by market abroad, as a picture and a table. */
 @Controller
@@ -30,12 +33,14 @@ class MarketPages {
     private final InitiativeFrames frames;
     private final InitiativeAccess access;
     private final Commands commands;
+    private final Lists lists;
 
-    MarketPages(Markets markets, InitiativeFrames frames, InitiativeAccess access, Commands commands) {
+    MarketPages(Markets markets, InitiativeFrames frames, InitiativeAccess access, Commands commands, Lists lists) {
         this.markets = markets;
         this.frames = frames;
         this.access = access;
         this.commands = commands;
+        this.lists = lists;
     }
 
     /**
@@ -53,28 +58,37 @@ class MarketPages {
     record Stage(MarketStage stage, List<MarketStep> firms) {}
 
     @GetMapping
-    String all(@PathVariable String id, Model model) {
+    String all(@PathVariable String id, @RequestParam(defaultValue = "false") boolean earlier, Model model) {
         UUID initiative = Ids.ofInitiative(id);
         List<MarketStep> steps = markets.steps(initiative);
         List<MarketStep> standing = Markets.standing(steps);
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("records", commands.permits(RecordMarketStep.class, access.visible(initiative)));
+        boolean mayRecord = commands.permits(RecordMarketStep.class, access.visible(initiative));
+        model.addAttribute("records", mayRecord);
         model.addAttribute("stages", MarketStage.values());
         model.addAttribute("markets", byMarket(standing));
-        model.addAttribute(
-                "standing",
-                standing.stream()
-                        .sorted(Comparator.comparing(
-                                        (MarketStep it) -> it.firm().name())
-                                .thenComparing(MarketStep::marketName))
-                        .toList());
-        ListExport.offer(model, "markets", standing)
-                .column("firm", it -> it.firm().name())
-                .column("market", it -> it.marketName())
-                .column("stage", it -> it.stage())
-                .column("date", it -> it.reachedOn())
-                .column("evidence", it -> it.evidence())
-                .column("support", it -> it.help(), it -> it.name());
+        RecordList<MarketStep> list = lists.of(
+                "markets",
+                (earlier ? steps : standing)
+                        .stream()
+                                .sorted(Comparator.comparing(
+                                                (MarketStep it) -> it.firm().name())
+                                        .thenComparing(MarketStep::marketName))
+                                .toList());
+        list.text("firm", it -> it.firm().name())
+                .searched()
+                .link(it -> "/actors/" + it.firm().id());
+        list.text("market", MarketStep::marketName).title().searched();
+        list.status("stage", MarketStage.class, MarketStep::stage).filter();
+        list.date("date", MarketStep::reachedOn);
+        list.text("evidence", MarketStep::evidence).searched();
+        list.text("support", MarketStep::help, MarketStep.Help::name).searched();
+        list.filter(PageFilter.checkbox("earlier", "list.markets.earlier"))
+                .records("market-step", initiative, MarketStep::id)
+                .writable(mayRecord)
+                .caption("business.abroad.firms-by-market")
+                .empty("world", "business.abroad.none", "business.abroad.none.text")
+                .addTo(model);
         return "business/markets";
     }
 

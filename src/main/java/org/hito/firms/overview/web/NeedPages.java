@@ -1,13 +1,14 @@
 package org.hito.firms.overview.web;
 
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.firms.leaving.LeavingFirms;
 import org.hito.firms.need.AnswerNeed;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.NeedArea;
-import org.hito.firms.need.NeedFilter;
 import org.hito.firms.need.NeedStanding;
 import org.hito.firms.need.Needs;
 import org.hito.firms.need.RecordNeed;
@@ -19,16 +20,16 @@ import org.hito.identity.People;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.PageFilter;
+import org.hito.platform.list.RecordList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestParam;
 
 /** The needs of an initiative's firms, and the page of one need. */
 @Controller
@@ -43,6 +44,7 @@ class NeedPages {
     private final Initiatives initiatives;
     private final Commands commands;
     private final Referrals referrals;
+    private final Lists lists;
 
     NeedPages(
             Needs needs,
@@ -53,7 +55,7 @@ class NeedPages {
             People people,
             Initiatives initiatives,
             Commands commands,
-            Referrals referrals) {
+            Referrals referrals, Lists lists) {
         this.needs = needs;
         this.record = record;
         this.questions = questions;
@@ -63,22 +65,17 @@ class NeedPages {
         this.initiatives = initiatives;
         this.commands = commands;
         this.referrals = referrals;
+        this.lists = lists;
     }
 
     @GetMapping("/initiatives/{id}/needs")
     String all(
             @PathVariable String id,
             @ModelAttribute AskedNeeds wanted,
-            @RequestParam(required = false) @Nullable String after,
             Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        NeedFilter filter = wanted.filter();
-        PageOf<Need> found = needs.page(initiative, filter, after, PageLimit.DEFAULT);
+        RecordList<Need> list = list(initiative, wanted.filter().firm());
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("page", found);
-        model.addAttribute("filter", filter);
-        model.addAttribute("standings", NeedStanding.values());
-        model.addAttribute("areas", NeedArea.values());
         boolean records = commands.permits(RecordNeed.class, initiatives.get(initiative));
         model.addAttribute("records", records);
         model.addAttribute("leaving", leaving.of(initiative));
@@ -93,14 +90,43 @@ class NeedPages {
                                 .filter(it -> !asked.contains(UUID.fromString(it.value())))
                                 .toList()
                         : List.of());
-        ListExport.offer(model, "needs", next -> needs.page(initiative, filter, next, PageLimit.MAX))
-                .column("description", it -> it.what())
-                .column("firm", it -> it.firm(), it -> it.name())
-                .column("area", it -> it.area())
-                .column("date", it -> it.saidOn())
-                .column("status", it -> it.standing())
-                .column("response", it -> it.answer(), it -> it.name());
+        list.writable(records).addTo(model);
         return "business/needs";
+    }
+
+    private RecordList<Need> list(UUID initiative, @Nullable UUID firm) {
+        RecordList<Need> list = lists.of("needs", needs.source(initiative, firm));
+        Column<Need> need = list.text("description", Need::what)
+                .heading("business.need")
+                .sql("what")
+                .searched()
+                .link(it -> "/needs/" + it.id());
+        list.text("firm", Need::firm, Need.Firm::name)
+                .sql("firm_name")
+                .searched()
+                .ifAbsent("business.need.no-firm")
+                .link(it -> it.firm() == null ? null : "/actors/" + it.firm().id());
+        list.label("area", NeedArea.class, Need::area).sql("area").filter().below(need);
+        list.date("date", Need::saidOn).sql("said_on");
+        list.status("status", NeedStanding.class, Need::standing)
+                .sql("standing")
+                .filter("standing")
+                .drawnBy("business/needs :: answer");
+        list.text("response", Need::answer, it -> it.name()).exportOnly();
+        list.money("gained", NeedPages::gained, it -> "COP")
+                .heading("business.need.gained")
+                .sql("answer_outcome_gained")
+                .pageOnly();
+        return list.filter(PageFilter.hidden("firm"))
+                .records("need", initiative, Need::id)
+                .empty("heart-handshake", "business.needs.none", "business.needs.none.text");
+    }
+
+    private static @Nullable BigDecimal gained(Need need) {
+        return Optional.ofNullable(need.answer())
+                .map(it -> it.outcome())
+                .map(it -> it.gained())
+                .orElse(null);
     }
 
     @GetMapping("/needs/{id}")

@@ -7,9 +7,12 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.operation.outreach.Communication;
 import org.hito.operation.outreach.Communications;
+import org.hito.operation.outreach.PublicAudience;
 import org.hito.operation.outreach.RecordCommunication;
 import org.hito.platform.Ids;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -25,13 +28,15 @@ class CommunicationPages {
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final Commands commands;
+    private final Lists lists;
 
     CommunicationPages(
-            Communications communications, InitiativeAccess access, InitiativeFrames frames, Commands commands) {
+            Communications communications, InitiativeAccess access, InitiativeFrames frames, Commands commands, Lists lists) {
         this.communications = communications;
         this.access = access;
         this.frames = frames;
         this.commands = commands;
+        this.lists = lists;
     }
 
     @GetMapping
@@ -43,13 +48,24 @@ class CommunicationPages {
         model.addAttribute("done", done);
         model.addAttribute(
                 "reached", done.stream().mapToLong(Communication::reach).sum());
-        model.addAttribute("recorded", commands.permits(RecordCommunication.class, initiative));
-        ListExport.offer(model, "communications", done)
-                .column("date", it -> it.onDay())
-                .column("description", it -> it.told())
-                .column("audience", it -> ListExport.text("Audience." + it.audience()))
-                .column("channels", it -> it.means())
-                .column("reach", it -> it.reach());
+        boolean mayRecord = commands.permits(RecordCommunication.class, initiative);
+        model.addAttribute("recorded", mayRecord);
+        RecordList<Communication> list = lists.of("communications", done);
+        list.date("date", Communication::onDay).filter();
+        list.text("description", Communication::told)
+                .title()
+                .heading("outreach.message")
+                .searched()
+                .drawnBy("operation/communications :: material");
+        Column<Communication> audience = list.label("audience", PublicAudience.class, Communication::audience)
+                .labels("Audience")
+                .filter();
+        list.text("channels", Communication::means).below(audience).searched();
+        list.number("reach", Communication::reach).total();
+        list.records("communication", initiative.id(), Communication::id)
+                .writable(mayRecord)
+                .empty("outreach.done.none")
+                .addTo(model);
         return "operation/communications";
     }
 }

@@ -13,7 +13,8 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
 import org.hito.platform.ReadOnce;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.hito.workflow.teamwork.AddComment;
 import org.hito.workflow.teamwork.Colleagues;
 import org.hito.workflow.teamwork.CommentSubject;
@@ -38,30 +39,44 @@ class TeamCommentPages {
     private final InitiativeFrames frames;
     private final Commands commands;
     private final CurrentActor actor;
+    private final Lists lists;
 
     TeamCommentPages(
             TeamComments comments,
             Colleagues colleagues,
             InitiativeFrames frames,
             Commands commands,
-            CurrentActor actor) {
+            CurrentActor actor, Lists lists) {
         this.comments = comments;
         this.colleagues = colleagues;
         this.frames = frames;
         this.commands = commands;
         this.actor = actor;
+        this.lists = lists;
     }
 
     @GetMapping("/initiatives/{id}/comments")
-    String ofInitiative(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
+    String ofInitiative(@PathVariable String id, Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        model.addAttribute("comments", comments.in(initiative, after, PageLimit.DEFAULT));
+        RecordList<TeamComment> list = lists.of("comments", comments.source(initiative));
         model.addAttribute("initiative", frames.of(initiative));
-        ListExport.offer(model, "comments", next -> comments.in(initiative, next, PageLimit.MAX))
-                .column("date", TeamComment::at)
-                .column("person", TeamComment::authorName)
-                .column("title", TeamComment::subjectTitle)
-                .column("comment", TeamComment::text);
+        list.time("date", TeamComment::at).sql("at").filter();
+        list.text("person", TeamComment::authorName).sql("author_name").searched();
+        list.text("title", TeamComment::subjectTitle)
+                .heading("list.comments.subject")
+                .sql("subject_title")
+                .searched()
+                .link(TeamComment::thread);
+        list.text("comment", TeamComment::text)
+                .title()
+                .sql("text")
+                .searched()
+                .drawnBy("inbox/comments :: mentions");
+        list.records("comment", initiative, TeamComment::id)
+                .writable(comments.mayWrite(initiative))
+                .selectable(it -> it.author().equals(actor.person()))
+                .empty("comment.none")
+                .addTo(model);
         return "inbox/comments";
     }
 

@@ -31,7 +31,7 @@ class TeamworkApi {
     PageOf<Todo> created(
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        return todos.createdByMe(after, PageLimit.of(limit));
+        return todos.createdByMe().page(after, PageLimit.of(limit));
     }
 
     @GetMapping("/api/todos/{id}")
@@ -47,7 +47,7 @@ class TeamworkApi {
             @RequestParam(defaultValue = "false") boolean done,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        return todos.of(Ids.ofInitiative(id), done, after, PageLimit.of(limit));
+        return todos.of(Ids.ofInitiative(id), done).page(after, PageLimit.of(limit));
     }
 
     @GetMapping("/api/initiatives/{id}/comments")

@@ -1,14 +1,22 @@
 package org.hito.workflow.teamwork.web;
 
+import java.time.LocalDate;
+import org.hito.command.BulkCommands;
 import org.hito.command.Commands;
+import org.hito.command.Selection;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeChoices;
 import org.hito.initiative.InitiativeFrames;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
+import org.hito.platform.list.SqlSource;
 import org.hito.workflow.teamwork.AddTodo;
+import org.hito.workflow.teamwork.CompleteTodo;
+import org.hito.workflow.teamwork.ReopenTodo;
 import org.hito.workflow.teamwork.Todo;
 import org.hito.workflow.teamwork.Todos;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +24,9 @@ import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
 /** Shows to-dos. */
 @Controller
@@ -27,25 +37,30 @@ class TodoPages {
     private final InitiativeChoices choices;
     private final InitiativeFrames frames;
     private final Commands commands;
+    private final BulkCommands bulk;
+    private final Lists lists;
+    private final CommunityCalendar calendar;
 
     TodoPages(
             Todos todos,
             InitiativeAccess access,
             InitiativeChoices choices,
             InitiativeFrames frames,
-            Commands commands) {
+            Commands commands, BulkCommands bulk, Lists lists, CommunityCalendar calendar) {
         this.todos = todos;
         this.access = access;
         this.choices = choices;
         this.frames = frames;
         this.commands = commands;
+        this.bulk = bulk;
+        this.lists = lists;
+        this.calendar = calendar;
     }
 
     /** Lists the to-dos that the user created, and asks for the initiative of a new one. */
     @GetMapping("/todos")
     String created(
             @RequestParam(required = false) @Nullable String called,
-            @RequestParam(required = false) @Nullable String after,
             Model model) {
         model.addAttribute(
                 "choice",
@@ -54,8 +69,10 @@ class TodoPages {
                         access::bindAtWork,
                         null,
                         called));
-        model.addAttribute("todos", todos.createdByMe(after, PageLimit.DEFAULT));
-        columns(ListExport.offer(model, "todos", next -> todos.createdByMe(next, PageLimit.MAX)));
+        list(todos.createdByMe(), true)
+                .action("todo.complete", "/todos/complete")
+                .writable(true)
+                .addTo(model);
         return "inbox/todos-created";
     }
 
@@ -63,23 +80,44 @@ class TodoPages {
     String ofInitiative(
             @PathVariable String id,
             @RequestParam(defaultValue = "false") boolean done,
-            @RequestParam(required = false) @Nullable String after,
             Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
-        model.addAttribute("todos", todos.of(initiative.id(), done, after, PageLimit.DEFAULT));
+        RecordList<Todo> list = list(todos.of(initiative.id(), done), false);
         model.addAttribute("done", done);
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("mayAdd", commands.permits(AddTodo.class, initiative));
-        columns(ListExport.offer(model, "todos", next -> todos.of(initiative.id(), done, next, PageLimit.MAX)));
+        boolean mayAdd = commands.permits(AddTodo.class, initiative);
+        model.addAttribute("mayAdd", mayAdd);
+        list.action(done ? "todo.reopen" : "todo.complete", done ? "/todos/reopen" : "/todos/complete")
+                .writable(mayAdd)
+                .addTo(model);
         return "inbox/todos";
     }
 
-    private static void columns(ListExport<Todo> export) {
-        export.column("title", Todo::title)
-                .column("initiative", Todo::initiativeName)
-                .column("owner", Todo::assigneeName)
-                .column("due", Todo::due)
-                .column("description", Todo::details);
+    private RecordList<Todo> list(SqlSource<Todo> source, boolean acrossInitiatives) {
+        LocalDate today = calendar.today();
+        RecordList<Todo> list = lists.of("todos", source);
+        list.text("title", Todo::title).sql("title").searched().link(Todo::path);
+        Column<Todo> initiative = list.text("initiative", Todo::initiativeName).sql("initiative_name");
+        if (!acrossInitiatives) {
+            initiative.exportOnly();
+        }
+        list.text("owner", Todo::assigneeName).sql("assignee_name").searched();
+        list.date("due", Todo::due)
+                .sql("due")
+                .filter()
+                .lateIf(it -> !it.done() && it.due().isBefore(today));
+        list.text("description", Todo::details).sql("details").searched().exportOnly();
+        return list.ids(Todo::id).empty("todo.none");
+    }
+
+    @PostMapping("/todos/complete")
+    String complete(Selection selection, RedirectAttributes flash) {
+        return bulk.run(CompleteTodo.class, selection).send(flash);
+    }
+
+    @PostMapping("/todos/reopen")
+    String reopen(Selection selection, RedirectAttributes flash) {
+        return bulk.run(ReopenTodo.class, selection).send(flash);
     }
 
     @GetMapping("/todos/{id}")

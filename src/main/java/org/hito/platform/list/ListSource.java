@@ -1,0 +1,22 @@
+package org.hito.platform.list;
+
+import java.util.List;
+import org.hito.platform.PageOf;
+import org.hito.platform.list.ListQuery.Sort;
+import org.jspecify.annotations.Nullable;
+
+/** Supplies the rows of a list. Whoever creates a source has checked that the user may read all of its rows. */
+public abstract sealed class ListSource<T> permits MemorySource, SqlSource {
+
+    abstract boolean canSort(Column<T> column);
+
+    /** The source's own order as a column's order, if it is one. */
+    abstract ListQuery.@Nullable Sort<T> defaultSort(List<Column<T>> columns);
+
+    abstract int pageSize();
+
+    abstract PageOf<T> page(ListQuery<T> query, @Nullable String after, int limit);
+
+    /** @param exact whether to read all rows, however many there are */
+    abstract ListSummary summary(ListQuery<T> query, boolean exact);
+}

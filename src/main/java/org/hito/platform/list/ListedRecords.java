@@ -1,0 +1,18 @@
+package org.hito.platform.list;
+
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** Tells a list which record types can be corrected and annulled. Without an implementation, lists offer neither. */
+public interface ListedRecords {
+
+    /**
+     * Whether the current user can open {@code /records/<type>/<id>}, and whether {@code /records/<type>/annul} exists.
+     *
+     * @param initiative null for a list across initiatives
+     */
+    boolean offers(String type, @Nullable UUID initiative);
+
+    /** Whether the current user may read {@code /initiatives/<initiative>/annulled?type=<type>}. */
+    boolean showsAnnulled(String type, UUID initiative);
+}
