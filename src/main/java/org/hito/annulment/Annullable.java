@@ -1,5 +1,6 @@
 package org.hito.annulment;
 
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
@@ -26,6 +27,11 @@ public interface Annullable<R> {
 
     /** The page that shows the record, also after its annulment. */
     String page(R record);
+
+    /** The message key of a warning about this record that the user reads before confirming. */
+    default Optional<String> warning(R record) {
+        return Optional.empty();
+    }
 
     /** Whether the current user may annul or correct the record. */
     Permission permission(R record);

@@ -1,5 +1,6 @@
 package org.hito.annulment;
 
+import java.util.Optional;
 import java.util.UUID;
 
 /** A record of any annullable type. */
@@ -39,6 +40,10 @@ public final class AnyRecord {
 
     public String title() {
         return apply(Annullable::title);
+    }
+
+    public Optional<String> warning() {
+        return apply(Annullable::warning);
     }
 
     public String page() {

@@ -22,6 +22,7 @@ import org.hito.council.round.ClosedPapers;
 import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStatus;
+import org.hito.document.Documents;
 import org.hito.document.SubmittedFiles;
 import org.hito.identity.People;
 import org.hito.initiative.Initiative;
@@ -116,6 +117,7 @@ class HistorySight {
     private final People people;
     private final SubmittedFiles files;
     private final RecordTypes types;
+    private final Documents documents;
 
     HistorySight(
             History history,
@@ -125,7 +127,7 @@ class HistorySight {
             ProjectAccess projects,
             People people,
             SubmittedFiles files,
-            RecordTypes types) {
+            RecordTypes types, Documents documents) {
         this.history = history;
         this.access = access;
         this.rounds = rounds;
@@ -134,6 +136,7 @@ class HistorySight {
         this.people = people;
         this.files = files;
         this.types = types;
+        this.documents = documents;
     }
 
     /**
@@ -145,6 +148,7 @@ class HistorySight {
      * @param projects that were put before a body of the reader
      * @param recusedFrom whether the reader is recused from an item
      * @param submittedFiles ids of the files in submitted dossiers
+     * @param withdrawnFiles ids of the files whose names only auditors read
      * @param rules gives the read rule of an entry
      */
     record Glance(
@@ -156,6 +160,7 @@ class HistorySight {
             Set<String> projects,
             Predicate<UUID> recusedFrom,
             Supplier<Set<String>> submittedFiles,
+            Supplier<Set<String>> withdrawnFiles,
             Function<HistoryEntry, ReadRule> rules) {
 
         static Glance ofAuditor(UUID reader) {
@@ -168,6 +173,7 @@ class HistorySight {
                     Set.of(),
                     item -> false,
                     Set::of,
+                    Set::of,
                     entry -> ReadRule.AUDITORS);
         }
 
@@ -179,6 +185,10 @@ class HistorySight {
             if (EraseValues.erasedIn(entry).isPresent()) {
                 // it repeats what another entry says, which this reader may not see
                 return without(entry, data, REPEATED);
+            }
+            if (entry.event().equals("document.uploaded")
+                    && withdrawnFiles.get().contains(String.valueOf(data.get("document")))) {
+                return without(entry, data, FILE);
             }
             return switch (rules.apply(entry)) {
                 case AUDITORS, FORM -> withheld(entry);
@@ -309,6 +319,7 @@ class HistorySight {
                 shown,
                 this::isRecusedFrom,
                 submittedFiles(initiative.id()),
+                withdrawnFiles(Set.of(initiative.id())),
                 types::readRule);
     }
 
@@ -331,6 +342,7 @@ class HistorySight {
         Set<String> shown = sights.containsValue(Sight.BODY)
                 ? projects.shown().stream().map(UUID::toString).collect(Collectors.toUnmodifiableSet())
                 : Set.of();
+        Supplier<Set<String>> withdrawn = withdrawnFiles(sights.keySet());
         return several.stream()
                 .map(Initiative::id)
                 .collect(Collectors.toMap(
@@ -345,6 +357,7 @@ class HistorySight {
                                 shown,
                                 this::isRecusedFrom,
                                 submittedFiles(id),
+                                withdrawn,
                                 types::readRule)));
     }
 
@@ -355,6 +368,11 @@ class HistorySight {
     /** Loaded only when a council member reads an entry about a file. */
     private Supplier<Set<String>> submittedFiles(UUID initiative) {
         return SingletonSupplier.of(() -> files.ids(initiative));
+    }
+
+    /** Loaded only when an entry about a file is read. */
+    private Supplier<Set<String>> withdrawnFiles(Set<UUID> initiatives) {
+        return SingletonSupplier.of(() -> documents.withdrawnIn(initiatives));
     }
 
     /** For somebody who works on a project without being in the team: no confidential entries, and no opinions of advisers. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.annulment.Annulments;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
@@ -16,8 +17,11 @@ import org.hito.audit.Comparison.Rows;
 import org.hito.audit.Comparison.Share;
 import org.hito.audit.record.FilesOnPages;
 import org.hito.audit.record.PageFiles;
+import org.hito.audit.record.PublishedEvents;
+import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.TrailedRows;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -61,10 +65,12 @@ class DocumentRecords implements RecordDeclaration {
 
     private final JdbcClient jdbc;
     private final FilesOnPages pages;
+    private final TrailedRows trailed;
 
-    DocumentRecords(JdbcClient jdbc, FilesOnPages pages) {
+    DocumentRecords(JdbcClient jdbc, FilesOnPages pages, TrailedRows trailed) {
         this.jdbc = jdbc;
         this.pages = pages;
+        this.trailed = trailed;
     }
 
     @Override
@@ -78,7 +84,25 @@ class DocumentRecords implements RecordDeclaration {
                 .files(PageFiles.onPage("/audit/streams/{stream}/{number}", IN_ENTRY + ":stream")
                         .ofInitiative(INITIATIVE_OF_STREAM))
                 .files(PageFiles.places(UPLOADS))
-                .comparedBy(this::comparisons));
+                .comparedBy(this::comparisons),
+                withdrawals());
+    }
+
+    /** The reason for a withdrawal may describe the file, so only the team reads it. */
+    private RecordType<?> withdrawals() {
+        String event = DocumentWithdrawal.WITHDRAWN;
+        return RecordType.withoutTable("file-withdrawal")
+                .readableBy(ReadRule.TEAM)
+                .events(event)
+                .with(PublishedEvents.of(DOCUMENT, "/documents/{document}", DOCUMENT)
+                        .on("withdrawn", event))
+                .comparedBy(() -> List.of(Annulments.comparison(
+                        trailed,
+                        DocumentWithdrawal.TYPE,
+                        event,
+                        "/documents/{id}/details",
+                        DOCUMENT,
+                        "SELECT id, id AS page FROM document")));
     }
 
     private List<Comparison> comparisons() {

@@ -2,8 +2,13 @@ package org.hito.document;
 
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.identity.People;
+import org.hito.identity.Role;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
@@ -26,6 +31,9 @@ public class ReadDocument {
     private final SealedFiles sealed;
     private final JdbcClient jdbc;
     private final TeamAccess team;
+    private final ObjectProvider<FrozenFiles> frozen;
+    private final People people;
+    private final Clock clock;
 
     ReadDocument(
             Documents documents,
@@ -34,7 +42,7 @@ public class ReadDocument {
             ObjectProvider<ReadGrant> grants,
             SealedFiles sealed,
             JdbcClient jdbc,
-            TeamAccess team) {
+            TeamAccess team, ObjectProvider<FrozenFiles> frozen, People people, Clock clock) {
         this.documents = documents;
         this.access = access;
         this.rules = rules;
@@ -42,6 +50,9 @@ public class ReadDocument {
         this.sealed = sealed;
         this.jdbc = jdbc;
         this.team = team;
+        this.frozen = frozen;
+        this.people = people;
+        this.clock = clock;
     }
 
     /** The document, if the acting person may read it. */
@@ -66,7 +77,32 @@ public class ReadDocument {
         }
     }
 
+    /** The document, if the current user may see it in a list. That includes a withdrawn file, without its name. */
+    public DocumentView listed(String id) {
+        DocumentView document = documents.find(id).orElseThrow(() -> new NotFound("problem.document-not-found"));
+        requireSee(document);
+        return document;
+    }
+
+    /** Whether a frozen dossier or decision contains the file. One that was frozen after the withdrawal does not. */
+    public boolean isFrozen(DocumentView document) {
+        Instant until = Objects.requireNonNullElseGet(document.withdrawnAt(), clock::instant);
+        return frozen.stream().anyMatch(it -> it.contain(document, until));
+    }
+
+    /** The name under which the file was uploaded, even if it is withdrawn. Only for those who may open it. */
+    public String uploadedName(DocumentView document) {
+        return documents.uploadedName(document);
+    }
+
     private void requireRead(DocumentView document) {
+        requireSee(document);
+        if (document.withdrawn() && !people.current().has(Role.AUDITOR) && !isFrozen(document)) {
+            throw new NotFound("problem.document-withdrawn");
+        }
+    }
+
+    private void requireSee(DocumentView document) {
         if (grants.stream().anyMatch(it -> it.mayRead(document))) {
             return;
         }
@@ -78,7 +114,7 @@ public class ReadDocument {
     /** The stored content with the hash that the audit log recorded for it. */
     public FileDownload download(DocumentView document) {
         return new FileDownload(
-                document.name(), document.mediaType(), sealed.recordedHash(document), stored(document.id()));
+                uploadedName(document), document.mediaType(), sealed.recordedHash(document), stored(document.id()));
     }
 
     /** Streams what was uploaded; {@link FileChanged} if the stored content no longer matches the audit log. */

@@ -92,7 +92,8 @@ public class UploadDocument {
                 file.size(),
                 file.sha256(),
                 currentActor.person(),
-                now);
+                now,
+                null);
         file.store(bytes -> insert(document, bytes));
         trail.record(TrailEntry.of(AuditStream.initiative(initiativeId), SealedFiles.UPLOADED)
                 .with("document", document.id().toString())

@@ -2,8 +2,10 @@
  * Stores uploaded evidence files and checks who may read them.
  */
 @ApplicationModule(
-        allowedDependencies = {"audit", "audit :: *", "command", "identity", "identity :: *", "initiative", "platform"})
-@Tables(owned = {"document"})
+        allowedDependencies = {"annulment", "audit", "audit :: *", "command", "identity", "identity :: *", "initiative", "platform"})
+@Tables(
+        owned = {"document", "withdrawn_documents"},
+        published = "withdrawn_documents")
 @ApiTag(ApiSubject.DOCUMENTS)
 @NullMarked
 package org.hito.document;

@@ -128,6 +128,7 @@ class ReadRulesTest {
                 Set.of(),
                 RECUSED_ITEM::equals,
                 Set::of,
+                Set::of,
                 types::readRule);
     }
 

@@ -37,6 +37,8 @@ import tools.jackson.databind.json.JsonMapper;
 class WriteTakeout {
 
     private static final int ROWS_AT_ONCE = 500;
+    private static final String FILES =
+            "document_view WHERE id NOT IN (SELECT id FROM hito_past.withdrawn_documents)";
     private static final String GUIDE = "takeout/README.md";
     private static final String TRAIL =
             """
@@ -76,7 +78,7 @@ class WriteTakeout {
 
     private void all(ZipOutputStream zip, IntConsumer percent) throws IOException {
         List<Records.Kind> kinds = records.kinds();
-        int files = Objects.requireNonNull(rows.queryForObject("SELECT count(*) FROM document_view", Integer.class));
+        int files = Objects.requireNonNull(rows.queryForObject("SELECT count(*) FROM " + FILES, Integer.class));
         int steps = kinds.size() + 1 + files;
         int done = 0;
         begin(zip, "README.md");
@@ -92,7 +94,7 @@ class WriteTakeout {
         table(zip, "history", TRAIL);
         int before = ++done;
         int[] written = {0};
-        rows.query("SELECT id, name FROM document_view ORDER BY id", row -> {
+        rows.query("SELECT id, name FROM " + FILES + " ORDER BY id", row -> {
             within(() -> {
                 begin(zip, "files/" + row.getString("id") + "/" + row.getString("name"));
                 StoredBytes.of(JdbcClient.create(rows), "document", row.getObject("id", UUID.class))

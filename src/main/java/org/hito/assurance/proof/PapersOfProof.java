@@ -211,10 +211,13 @@ class PapersOfProof {
     }
 
     private List<Paper> files(FoundSeals seals) {
-        List<Paper> there = filesThere(seals);
-        Set<String> found = there.stream().map(it -> it.of().get("document")).collect(Collectors.toSet());
+        List<DocumentView> stored = storedFiles(seals);
+        Set<String> found = stored.stream().map(it -> it.id().toString()).collect(Collectors.toSet());
         return Stream.concat(
-                        there.stream(),
+                        // proofs are passed on, so even an auditor's has a withdrawn file only as part of a decision
+                        stored.stream()
+                                .filter(it -> !it.withdrawn() || read.isFrozen(it))
+                                .map(it -> file(it, seals)),
                         new TreeMap<>(seals.files)
                                 .entrySet().stream()
                                         .filter(it -> !found.contains(it.getKey()))
@@ -229,7 +232,7 @@ class PapersOfProof {
                 .toList();
     }
 
-    private List<Paper> filesThere(FoundSeals seals) {
+    private List<DocumentView> storedFiles(FoundSeals seals) {
         Map<UUID, List<String>> byInitiative = new TreeMap<>();
         seals.files.forEach((id, place) -> place.stream().initiative().ifPresent(it -> byInitiative
                 .computeIfAbsent(it, initiative -> new ArrayList<>())
@@ -237,17 +240,17 @@ class PapersOfProof {
         return byInitiative.entrySet().stream()
                 .flatMap(it -> documents.views(it.getKey(), it.getValue()).stream())
                 .sorted(Comparator.comparing(DocumentView::uploadedAt).thenComparing(DocumentView::id))
-                .map(it -> file(it, seals))
                 .toList();
     }
 
     private Paper file(DocumentView document, FoundSeals seals) {
         String id = document.id().toString();
-        String ending = document.name().replaceFirst("(?s).*(\\.[A-Za-z0-9]{1,5})$", "$1");
+        String name = read.uploadedName(document);
+        String ending = name.replaceFirst("(?s).*(\\.[A-Za-z0-9]{1,5})$", "$1");
         return new Paper(
                 "files/" + id + (ending.startsWith(".") && ending.length() <= 6 ? ending : ""),
                 "file",
-                document::name,
+                () -> name,
                 new Home(AuditStream.initiative(document.initiative()), seals.projects.get(id)),
                 Map.of("document", id),
                 seals.files.get(id),

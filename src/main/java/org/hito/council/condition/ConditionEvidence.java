@@ -1,12 +1,16 @@
 package org.hito.council.condition;
 
+import java.sql.Timestamp;
+import java.time.Instant;
 import java.util.UUID;
+import org.hito.document.DocumentView;
+import org.hito.document.FrozenFiles;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Files that were shown to a body as evidence that a condition is met: its members read them like papers. */
 @Component
-public class ConditionEvidence {
+public class ConditionEvidence implements FrozenFiles {
 
     private final JdbcClient jdbc;
 
@@ -21,6 +25,19 @@ public class ConditionEvidence {
                           WHERE i.initiative = ? AND c.evidence LIKE '%' || ? || '%')
                         """)
                 .params(initiative, document.toString())
+                .query(Boolean.class)
+                .single();
+    }
+
+    /** The evidence on which a condition was verified is part of that decision. */
+    @Override
+    public boolean contain(DocumentView document, Instant until) {
+        return jdbc.sql(
+                        """
+                        SELECT EXISTS (SELECT 1 FROM council_condition c JOIN council_item i ON i.id = c.item
+                          WHERE i.initiative = ? AND strpos(c.evidence, ?) > 0 AND c.status = 'MET' AND c.settled_at <= ?)
+                        """)
+                .params(document.initiative(), document.id().toString(), Timestamp.from(until))
                 .query(Boolean.class)
                 .single();
     }

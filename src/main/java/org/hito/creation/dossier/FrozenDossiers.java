@@ -1,11 +1,14 @@
 package org.hito.creation.dossier;
 
 import java.sql.Timestamp;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.document.DocumentView;
+import org.hito.document.FrozenFiles;
 import org.hito.initiative.Phase;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
@@ -14,7 +17,7 @@ import org.springframework.stereotype.Component;
 
 /** Submitted dossiers; the table refuses any change. */
 @Component
-public class FrozenDossiers {
+public class FrozenDossiers implements FrozenFiles {
 
     private static final Rows<FrozenDossier> ROW = Rows.of(FrozenDossier.class);
     private static final Rows<Submission> SUBMISSION = Rows.of(Submission.class);
@@ -72,6 +75,18 @@ public class FrozenDossiers {
         return jdbc.sql(
                         "SELECT EXISTS (SELECT 1 FROM creation_dossier WHERE initiative = ? AND content LIKE '%' || ? || '%')")
                 .params(initiative, document.toString())
+                .query(Boolean.class)
+                .single();
+    }
+
+    @Override
+    public boolean contain(DocumentView document, Instant until) {
+        return jdbc.sql(
+                        """
+                        SELECT EXISTS (SELECT 1 FROM creation_dossier
+                          WHERE initiative = ? AND strpos(content, ?) > 0 AND at <= ?)
+                        """)
+                .params(document.initiative(), document.id().toString(), Timestamp.from(until))
                 .query(Boolean.class)
                 .single();
     }

@@ -31,6 +31,7 @@ public class SheetContent {
         content.set(
                 DOCUMENTS,
                 json.valueToTree(files.withoutMovements(project).stream()
+                        .filter(it -> !it.document().withdrawn())
                         .map(it -> new SheetFile(
                                 it.document().id(),
                                 it.document().name(),

@@ -1,6 +1,7 @@
 package org.hito.project.register;
 
 import java.sql.Timestamp;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +13,8 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.council.item.FrozenPapers;
+import org.hito.document.DocumentView;
+import org.hito.document.FrozenFiles;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -19,7 +22,7 @@ import org.springframework.stereotype.Component;
 
 /** Sheets that were put before bodies; the table refuses any change. */
 @Component
-public class ProjectSheets implements FrozenPapers {
+public class ProjectSheets implements FrozenPapers, FrozenFiles {
 
     private static final Rows<ProjectSheet> ROW = Rows.of(ProjectSheet.class);
 
@@ -146,5 +149,18 @@ public class ProjectSheets implements FrozenPapers {
                 .param("sha256", sheet.sha256())
                 .param("at", Timestamp.from(sheet.at()))
                 .update();
+    }
+
+    /** A sheet lists the files that its body received. */
+    @Override
+    public boolean contain(DocumentView document, Instant until) {
+        return jdbc.sql(
+                        """
+                        SELECT EXISTS (SELECT 1 FROM project_sheet s JOIN project p ON p.id = s.project
+                          WHERE p.initiative = ? AND strpos(s.content, ?) > 0 AND s.at <= ?)
+                        """)
+                .params(document.initiative(), document.id().toString(), Timestamp.from(until))
+                .query(Boolean.class)
+                .single();
     }
 }

@@ -57,7 +57,7 @@ public class FormSubmission {
             @Nullable UUID initiative,
             Function<Answers, List<FieldError>> between) {
         FormOutcome outcome = check(schema, FilesGivenOnce.in(schema, sent), initial, FormData.Mode.COMPLETE);
-        Map<String, String> evidence = evidence(outcome, initiative);
+        Map<String, String> evidence = evidence(outcome, initial, initiative);
         List<FieldError> errors = new ArrayList<>(outcome.errors());
         outcome.documents().stream()
                 .filter(it -> !evidence.containsKey(it.id()))
@@ -121,11 +121,14 @@ public class FormSubmission {
         return FormData.check(schema, sent, initial == null ? json.createObjectNode() : initial, mode);
     }
 
-    private Map<String, String> evidence(FormOutcome outcome, @Nullable UUID initiative) {
+    /** A withdrawn file may stay where it is already attached, but cannot be attached anew. */
+    private Map<String, String> evidence(FormOutcome outcome, @Nullable ObjectNode initial, @Nullable UUID initiative) {
         return outcome.documents().isEmpty() || initiative == null
                 ? Map.of()
-                : documents.hashes(
-                        initiative,
-                        outcome.documents().stream().map(it -> it.id()).toList());
+                : documents
+                        .views(initiative, outcome.documents().stream().map(it -> it.id()).toList())
+                        .stream()
+                        .filter(it -> !it.withdrawn() || String.valueOf(initial).contains(it.id().toString()))
+                        .collect(Collectors.toMap(it -> it.id().toString(), it -> it.sha256()));
     }
 }
