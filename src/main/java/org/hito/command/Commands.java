@@ -98,7 +98,11 @@ public class Commands {
 
     public <S, I, R> R run(Class<? extends InputCommand<S, I, R>> type, Target target, I input) {
         CommandDefinition<S, R> definition = definition(type);
-        return execute(definition, target, subject -> effect(definition, subject, input));
+        return execute(definition, target, subject -> {
+            R result = effect(definition, subject, input);
+            OpenDoubts.ask(definition, subject, target);
+            return result;
+        });
     }
 
     /** Locks the subject, checks the permission and the version, and applies the effect, in one transaction. Every command runs here. */
@@ -150,8 +154,9 @@ public class Commands {
             precondition.require();
             return button.execute(subject);
         }
-        InputCheck check = checks.start(definition.route().name(), input, precondition);
-        R result = ((InputCommand<S, Object, R>) command).execute(subject, input, check);
+        Object checked = checks.checked(definition.route().name(), input);
+        InputCheck check = checks.start(definition.route().name(), checked, precondition);
+        R result = ((InputCommand<S, Object, R>) command).execute(subject, checked, check);
         // Rolls the effect back if the command did not validate.
         check.validate();
         return result;

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.hito.form.FieldError;
+import org.hito.form.typed.PlainText;
 import org.hito.form.typed.TypedText;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +22,13 @@ public final class InputCheck {
     private static final int MAX_GROUNDS = 4_000;
 
     private final CommunityCalendar calendar;
+    private final DateRule dates;
     private final Consumer<List<FieldError>> verdict;
     private final List<FieldError> errors = new ArrayList<>();
 
-    InputCheck(CommunityCalendar calendar, Consumer<List<FieldError>> verdict) {
+    InputCheck(CommunityCalendar calendar, DateRule dates, Consumer<List<FieldError>> verdict) {
         this.calendar = calendar;
+        this.dates = dates;
         this.verdict = verdict;
     }
 
@@ -38,8 +41,18 @@ public final class InputCheck {
         return isBlank(sent) ? null : grounds(sent);
     }
 
-    /** A required text. */
+    /** A required text of one or more lines. */
     public String text(String field, @Nullable String sent, int maxLength) {
+        return verbatim(field, sent == null ? null : PlainText.of(sent), maxLength);
+    }
+
+    /** A required text of one line, such as a name or a title. Line breaks become a space. */
+    public String line(String field, @Nullable String sent, int maxLength) {
+        return text(field, sent == null ? null : PlainText.withoutControls(sent, false), maxLength);
+    }
+
+    /** A required text exactly as it was sent, such as a password. */
+    public String verbatim(String field, @Nullable String sent, int maxLength) {
         if (sent == null || sent.isBlank()) {
             add(FieldError.of(field, "required"));
             return "";
@@ -47,7 +60,7 @@ public final class InputCheck {
         if (sent.length() > maxLength) {
             add(new FieldError(field, "maxLength", Map.of("limit", maxLength, "actual", sent.length())));
         }
-        return sent.strip();
+        return sent;
     }
 
     /** A required date that is today or later. */
@@ -116,6 +129,8 @@ public final class InputCheck {
 
     private LocalDate notPast(String field, LocalDate day) {
         if (calendar.past(day)) {
+            // replaces the weaker limit of the date rule
+            errors.removeIf(it -> it.field().equals(field));
             add(FieldError.notBefore(field, calendar.today()));
         }
         return day;
@@ -127,9 +142,7 @@ public final class InputCheck {
         }
         try {
             LocalDate day = LocalDate.parse(sent.strip());
-            if (day.isAfter(FieldError.LAST_DATE)) {
-                add(FieldError.notAfter(field, FieldError.LAST_DATE));
-            }
+            dates.check(field, day, this::add);
             return day;
         } catch (DateTimeParseException malformed) {
             add(new FieldError(field, "type", Map.of("kind", "date")));

@@ -1,5 +1,6 @@
 package org.hito.command;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,10 +21,24 @@ public class InputChecks {
 
     private final MessageSource messages;
     private final CommunityCalendar calendar;
+    private final DateRule dates;
 
-    InputChecks(MessageSource messages, CommunityCalendar calendar) {
+    InputChecks(MessageSource messages, CommunityCalendar calendar, DateRule dates) {
         this.messages = messages;
         this.calendar = calendar;
+        this.dates = dates;
+    }
+
+    /**
+     * Normalises the text of an input record, and rejects forbidden characters and impossible dates. Every command's input
+     * passes here.
+     */
+    @SuppressWarnings("unchecked")
+    public <I> I checked(String name, I input) {
+        List<FieldError> errors = new ArrayList<>();
+        I checked = (I) InputValues.checked(input, dates, errors);
+        reject(name, errors);
+        return checked;
     }
 
     /** For input that is validated outside a command, such as that of a preview. */
@@ -32,7 +47,7 @@ public class InputChecks {
     }
 
     InputCheck start(String name, Object input, Permission precondition) {
-        InputCheck check = new InputCheck(calendar, errors -> {
+        InputCheck check = new InputCheck(calendar, dates, errors -> {
             reject(name, errors);
             precondition.require();
         });

@@ -72,7 +72,7 @@ class InputReader {
         }
         Object custom = command.fromPage(target);
         if (custom != null) {
-            return custom;
+            return InputValues.cleaned(custom);
         }
         ServletRequestDataBinder binder = new ServletRequestDataBinder(null);
         binder.setConversionService(conversions);
@@ -82,7 +82,7 @@ class InputReader {
         if (bound == null || binder.getBindingResult().hasErrors()) {
             throw new ResponseStatusException(HttpStatus.BAD_REQUEST);
         }
-        return bound;
+        return InputValues.cleaned(bound);
     }
 
     private static final class BodyReader extends RequestResponseBodyMethodProcessor {

@@ -3,6 +3,7 @@ package org.hito.form;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.hito.form.typed.PlainText;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -92,8 +93,17 @@ public final class FormData {
         } else if (field.type() == FieldType.LIST) {
             list(field, level.answers(), sent, initial, at);
         } else {
-            value(field, level.answers(), sent, at);
+            value(field, level.answers(), acceptable(field, sent, initial), at);
         }
+    }
+
+    /** An unchanged text may have been stored before its characters were forbidden. It is cleaned, not rejected. */
+    private static @Nullable JsonNode acceptable(FormField field, @Nullable JsonNode sent, @Nullable JsonNode initial) {
+        boolean manyLines = field.type() == FieldType.TEXTAREA;
+        boolean text = manyLines || field.type() == FieldType.TEXTFIELD;
+        return text && sent != null && sent.isString() && sent.equals(initial)
+                ? JsonNodeFactory.instance.stringNode(PlainText.withoutControls(sent.stringValue(), manyLines))
+                : sent;
     }
 
     private void value(FormField field, Answers answers, @Nullable JsonNode sent, String at) {

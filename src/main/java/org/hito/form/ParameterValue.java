@@ -7,6 +7,7 @@ import org.hito.form.typed.PlainText;
 import org.hito.form.typed.TypedAmount;
 import org.hito.form.typed.TypedQuantity;
 import org.hito.form.typed.TypedText;
+import org.hito.platform.UnseenCharacters;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -22,7 +23,7 @@ final class ParameterValue {
         if (!shown) {
             return Optional.empty();
         }
-        List<String> entered = sent.stream().filter(value -> !value.isBlank()).toList();
+        List<String> entered = sent.stream().filter(value -> !UnseenCharacters.isBlank(value)).toList();
         return Optional.of(
                 switch (field.type()) {
                     case CHECKBOX -> tick(entered);
@@ -68,7 +69,7 @@ final class ParameterValue {
         Optional<BigDecimal> number =
                 field.money() ? TypedAmount.read(typed, decimals, unit) : TypedQuantity.read(typed, decimals, unit);
         return number.map(ParameterValue::exact)
-                .orElseGet(() -> NODES.stringNode(PlainText.withoutControls(typed.strip())));
+                .orElseGet(() -> NODES.stringNode(PlainText.withoutControls(typed.strip(), false)));
     }
 
     private static JsonNode exact(BigDecimal number) {
@@ -81,6 +82,6 @@ final class ParameterValue {
         String text = TypedText.named(field.properties().getOrDefault(TypedText.PROPERTY, ""))
                 .map(it -> it.read(typed))
                 .orElse(typed);
-        return NODES.stringNode(PlainText.withoutControls(text));
+        return NODES.stringNode(PlainText.withoutControls(text, field.type() == FieldType.TEXTAREA));
     }
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import org.hito.form.ValueCheck.Refusal;
 import org.hito.form.ValueCheck.Result;
+import org.hito.platform.UnseenCharacters;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -65,6 +66,6 @@ record Question(FormField field, boolean complete) {
     }
 
     static boolean blank(JsonNode node) {
-        return node.isString() && node.stringValue().isBlank();
+        return node.isString() && UnseenCharacters.isBlank(node.stringValue());
     }
 }

@@ -34,7 +34,7 @@ final class TextCheck {
             return asked.refused("maxLength", longest, raw.length(), null);
         }
         boolean manyLines = asked.field().type() == FieldType.TEXTAREA;
-        String text = PlainText.of(read(asked.field(), raw), manyLines);
+        String text = PlainText.of(read(asked.field(), raw));
         if (PlainText.hasControls(text, manyLines)) {
             return asked.type();
         }

@@ -11,6 +11,7 @@ import org.hito.command.Target;
 import org.hito.command.Versioned;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
+import org.hito.platform.Verbatim;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -36,7 +37,7 @@ public class ChangeOwnPassword
     /** @param id null for an API call */
     public record Session(@Nullable String id) {}
 
-    public record Change(@Nullable String current, @Nullable String password) {}
+    public record Change(@Verbatim @Nullable String current, @Verbatim @Nullable String password) {}
 
     private final PasswordChange passwords;
     private final AccountVersions versions;

@@ -49,7 +49,7 @@ public class PersonRules {
         }
 
         private Check name(String field, String name) {
-            if (name.isBlank()) {
+            if (UnseenCharacters.isBlank(name)) {
                 return refuse(field, "required");
             }
             if (name.length() > LONGEST_NAME) {

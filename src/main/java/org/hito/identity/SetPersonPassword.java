@@ -10,6 +10,7 @@ import org.hito.command.InputCommand;
 import org.hito.command.None;
 import org.hito.command.Versioned;
 import org.hito.platform.Permission;
+import org.hito.platform.Verbatim;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
@@ -27,7 +28,7 @@ import org.springframework.http.HttpStatus;
 public class SetPersonPassword
         implements InputCommand<PersonId, SetPersonPassword.NewPassword, None>, Versioned<PersonId> {
 
-    public record NewPassword(@Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String password) {}
+    public record NewPassword(@Schema(requiredMode = RequiredMode.REQUIRED) @Verbatim @Nullable String password) {}
 
     private final PasswordChange passwords;
     private final People people;

@@ -153,6 +153,6 @@ public class TokenPolicy {
     }
 
     private static boolean isTopic(String text) {
-        return !text.isBlank() && text.length() <= MAX_TOPIC && !UnseenCharacters.inLine(text);
+        return !UnseenCharacters.isBlank(text) && text.length() <= MAX_TOPIC && !UnseenCharacters.inLine(text);
     }
 }

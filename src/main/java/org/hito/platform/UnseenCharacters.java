@@ -1,15 +1,61 @@
 package org.hito.platform;
 
+import java.util.regex.Pattern;
+
 /**
- * Characters that no reader sees and that no name or text may hold: controls, halves of surrogate pairs, which a database
- * refuses, and marks that turn the direction of reading, by which a name shows as another one.
+ * The rules for invisible characters in all input. Controls, lone surrogates and text direction marks are forbidden: the
+ * database rejects some, and others make a name look like another one. Zero-width spaces carry no meaning and are removed.
+ * Joiners and variation selectors stay, because emoji and some scripts need them.
  */
 public final class UnseenCharacters {
 
+    /** Includes the vertical tab and the form feed, which Word uses for manual line and page breaks. */
+    private static final Pattern LINE_BREAK = Pattern.compile("\\R");
+
+    /** Soft hyphen, zero-width space, word joiner and byte order mark. */
+    private static final Pattern ZERO_WIDTH = Pattern.compile("[\\u00ad\\u200b\\u2060\\ufeff]");
+
+    /** Spaces, format characters, variation selectors, and the letters and symbols that are drawn as nothing. */
+    private static final Pattern BLANK = Pattern.compile("[\\s\\p{Z}\\p{Cf}\\u034f\\u115f\\u1160\\u17b4\\u17b5"
+            + "\\u180b-\\u180f\\u2800\\u3164\\ufe00-\\ufe0f\\uffa0\\x{e0100}-\\x{e01ef}]*+");
+
     private UnseenCharacters() {}
 
-    /** Line ends and tabs are seen. */
-    public static boolean is(int character) {
+    /** Whether a reader would see nothing. */
+    public static boolean isBlank(String text) {
+        return text.isBlank() || BLANK.matcher(text).matches();
+    }
+
+    /** Leaves one kind of line break and no zero-width spaces. Invisible text becomes blank. Forbidden characters stay. */
+    public static String normalise(String text) {
+        if (isPlain(text)) {
+            return text;
+        }
+        String lines = LINE_BREAK.matcher(text).replaceAll("\n");
+        return isBlank(lines) ? "" : ZERO_WIDTH.matcher(lines).replaceAll("");
+    }
+
+    /** Normalises pasted text and removes the forbidden characters, which the user could not find to delete them. */
+    public static String clean(String text) {
+        if (isPlain(text)) {
+            return text;
+        }
+        StringBuilder kept = new StringBuilder(text.length());
+        normalise(text).codePoints().filter(it -> !is(it)).forEach(kept::appendCodePoint);
+        return normalise(kept.toString());
+    }
+
+    /** Whether a normalised text of several lines has a forbidden character. */
+    public static boolean inText(String text) {
+        return text.codePoints().anyMatch(UnseenCharacters::is);
+    }
+
+    private static boolean isPlain(String text) {
+        return text.chars().allMatch(it -> (it >= ' ' && it <= '~') || it == '\n' || it == '\t');
+    }
+
+    /** Line feeds and tabs are allowed. */
+    private static boolean is(int character) {
         return (Character.isISOControl(character) && character != '\n' && character != '\t')
                 || (character >= 0xD800 && character <= 0xDFFF)
                 || turns(character);

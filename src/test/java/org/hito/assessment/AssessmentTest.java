@@ -149,11 +149,12 @@ class AssessmentTest {
         assertThat(open("/todos/" + todo)).contains("Eventos", "Fundación");
 
         send(200, stage.director(), post("/api/todos/" + todo + "/complete"));
-        Answer.of(mvc, 302, post(page + "/todo").param("due", "2190-01-31").with(as.visitor(stage.director())));
+        String due = calendar.today().plusYears(1).toString();
+        Answer.of(mvc, 302, post(page + "/todo").param("due", due).with(as.visitor(stage.director())));
         assertThat(send(200, stage.director(), get("/api" + page))
                         .at("/todo/due")
                         .asString())
-                .isEqualTo("2190-01-31");
+                .isEqualTo(due);
     }
 
     @Test

@@ -60,6 +60,32 @@ class TextAnswersTest {
         assertThat(errors(complete(line, "{'a':'" + text + "'}"))).containsExactly("a type");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"\u200b", "\u00a0", "\ufeff ", "\u200d\u200c", "\u3164", "\u2800", "\u200e\ufe0f"})
+    void invisibleTextIsMissing(String text) {
+        assertThat(errors(complete(required, "{'a':'" + text.repeat(10) + "'}")))
+                .containsExactly("a required");
+    }
+
+    @Test
+    void joinersStayAndTheLineBreaksOfWordAreKept() {
+        assertThat(complete(required, "{'a':'\ufeff\u00a0Ana 👩\u200d🔬\\u000bdos\\ttres\u200b'}")
+                        .data()
+                        .path("a")
+                        .stringValue())
+                .isEqualTo("Ana 👩\u200d🔬\ndos\ttres");
+    }
+
+    @Test
+    void aStoredTextWithControlCharactersIsAcceptedUnchangedAndCleaned() {
+        ObjectNode stored = TestForms.JSON.createObjectNode().put("a", "Acta\u0007\nfinal");
+
+        FormOutcome outcome = FormData.check(line, stored, stored, FormData.Mode.COMPLETE);
+
+        assertThat(outcome.errors()).isEmpty();
+        assertThat(outcome.data().path("a").stringValue()).isEqualTo("Acta final");
+    }
+
     @Test
     void anOrganisationIsNotCalledByATaxIdWithAWrongDigit() {
         FormSchema schema = form("{'type':'textfield','key':'a','label':'A','properties':{'holds':'organisation'}}");

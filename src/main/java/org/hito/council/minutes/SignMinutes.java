@@ -108,7 +108,7 @@ public class SignMinutes implements InputCommand<MinutesContext, SentSignature, 
     public None execute(MinutesContext context, SentSignature input, InputCheck check) {
         Optional<IdentityCheck> passed = checks.passedFor(page(context));
         boolean byPassword = passed.isEmpty() && password.exists();
-        String typed = byPassword ? check.text("password", input.password(), MAX_PASSWORD) : "";
+        String typed = byPassword ? check.verbatim("password", input.password(), MAX_PASSWORD) : "";
         String statement = inWords(check.text("statement", input.statement(), MAX_STATEMENT));
         check.validate();
         IdentityCheck identity = byPassword

@@ -113,7 +113,7 @@ public class AddToAgenda implements InputCommand<SessionContext, SentPoint, None
 
     private static Other newItem(SentPoint input, InputCheck check) {
         return new Other(
-                check.text("title", input.title(), MAX_TITLE),
+                check.line("title", input.title(), MAX_TITLE),
                 check.text("text", input.text(), MAX_TEXT),
                 Boolean.TRUE.equals(input.onlyInSession()),
                 Boolean.TRUE.equals(input.heard()),

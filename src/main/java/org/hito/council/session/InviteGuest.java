@@ -42,7 +42,7 @@ public class InviteGuest implements InputCommand<PointContext, SentAttendance, N
 
     @Override
     public None execute(PointContext context, SentAttendance input, InputCheck check) {
-        String name = check.text("name", input.name(), MAX_NAME);
+        String name = check.line("name", input.name(), MAX_NAME);
         check.validate();
         attendants.invite(context.session().id(), context.point().number(), name);
         trail.guest(context.session(), context.point(), name, "council.guest-invited");

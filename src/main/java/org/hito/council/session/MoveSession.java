@@ -123,7 +123,7 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
     @Override
     public None execute(SessionContext context, SentMove input, InputCheck check) {
         Session before = context.session();
-        String place = input.place() == null ? before.place() : check.text("place", input.place(), MAX_PLACE);
+        String place = input.place() == null ? before.place() : check.line("place", input.place(), MAX_PLACE);
         SessionMode mode =
                 input.mode() == null ? before.mode() : check.choice("mode", input.mode(), SessionMode.values());
         LocalDate day = input.place() == null && input.mode() == null

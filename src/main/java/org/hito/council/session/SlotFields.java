@@ -14,7 +14,7 @@ final class SlotFields {
     private SlotFields() {}
 
     static @Nullable String presenter(String field, @Nullable String sent, InputCheck check) {
-        return sent == null || sent.isBlank() ? null : check.text(field, sent, MAX_PRESENTER);
+        return sent == null || sent.isBlank() ? null : check.line(field, sent, MAX_PRESENTER);
     }
 
     static @Nullable Integer minutes(String field, @Nullable Integer sent, InputCheck check) {

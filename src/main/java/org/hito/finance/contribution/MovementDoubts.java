@@ -44,7 +44,6 @@ class MovementDoubts {
             doubts.raise("ABOVE_PLEDGE", amounts.of(amount, currency), amounts.of(contribution.unreceived(), currency));
         }
         general.checkMovement(contribution.initiative(), contribution.id(), movement.kind(), amount, currency);
-        general.checkDate(movement.day());
     }
 
     /** A statement up to that day would show a negative balance. */

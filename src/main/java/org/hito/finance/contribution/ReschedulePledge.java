@@ -5,7 +5,6 @@ import java.time.LocalDate;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
-import org.hito.finance.ledger.AmountDoubts;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
@@ -31,14 +30,12 @@ public class ReschedulePledge implements InputCommand<Contribution, ReschedulePl
     private final PledgeEdits edits;
     private final MoneyChanges changes;
     private final TeamAccess team;
-    private final AmountDoubts doubts;
 
-    ReschedulePledge(ContributionTable table, PledgeEdits edits, MoneyChanges changes, TeamAccess team, AmountDoubts doubts) {
+    ReschedulePledge(ContributionTable table, PledgeEdits edits, MoneyChanges changes, TeamAccess team) {
         this.table = table;
         this.edits = edits;
         this.changes = changes;
         this.team = team;
-        this.doubts = doubts;
     }
 
     @Override
@@ -60,7 +57,6 @@ public class ReschedulePledge implements InputCommand<Contribution, ReschedulePl
             throw StateMoved.slip("problem.record-unchanged");
         }
         changes.announce(contribution.initiative(), grounds, contribution.expectedOn(), due);
-        doubts.checkDate(due);
         table.reschedule(contribution.id(), due);
         return edits.record(contribution, PledgeChange.Kind.RESCHEDULED, BigDecimal.ZERO, grounds);
     }

@@ -2,10 +2,8 @@ package org.hito.finance.ledger;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.hito.platform.Doubts;
 import org.hito.platform.PlainName;
 import org.hito.platform.web.Amounts;
@@ -22,7 +20,6 @@ public class AmountDoubts {
     private static final int MIN_SAMPLE = 3;
 
     private static final BigDecimal UNUSUAL_FACTOR = BigDecimal.TEN;
-    private static final int DISTANT_YEARS = 10;
 
     private final JdbcClient jdbc;
     private final LedgerEntries entries;
@@ -100,15 +97,8 @@ public class AmountDoubts {
 
     /** @param pledgedOn null unless the user has stated it */
     public void checkDates(@Nullable LocalDate pledgedOn, @Nullable LocalDate due) {
-        Stream.of(pledgedOn, due).filter(Objects::nonNull).forEach(this::checkDate);
         if (pledgedOn != null && due != null && due.isBefore(pledgedOn)) {
             doubts.raise("DUE_BEFORE_PLEDGE", moments.day(due));
-        }
-    }
-
-    public void checkDate(LocalDate day) {
-        if (Math.abs(ChronoUnit.YEARS.between(day, moments.today())) >= DISTANT_YEARS) {
-            doubts.raise("DISTANT_DATE", moments.day(day), DISTANT_YEARS);
         }
     }
 }

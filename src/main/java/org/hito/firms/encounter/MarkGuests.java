@@ -129,7 +129,7 @@ public class MarkGuests implements InputCommand<Encounter, SentMarks, MarkGuests
             UUID firm = it.firm() == null ? null : Ids.of(it.firm(), "problem.no-guest");
             marks.add(new Mark(
                     firm,
-                    firm == null ? check.text("marks[" + i + "].name", it.name(), MAX_NAME_LENGTH) : null,
+                    firm == null ? check.line("marks[" + i + "].name", it.name(), MAX_NAME_LENGTH) : null,
                     !Boolean.FALSE.equals(it.came()),
                     Duration.ofSeconds(Math.min(ago, MAX_AGE.toSeconds()))));
         }

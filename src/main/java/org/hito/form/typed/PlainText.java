@@ -1,30 +1,41 @@
 package org.hito.form.typed;
 
 import java.text.Normalizer;
+import java.util.regex.Pattern;
 import org.hito.platform.UnseenCharacters;
 
-/** Text as it is stored: composed Unicode (NFC), one kind of line end, no space around it. */
+/** Text as it is stored: composed Unicode (NFC), one kind of line break, no zero-width spaces and no space around it. */
 public final class PlainText {
+
+    private static final Pattern LINE_BREAKS = Pattern.compile("\n+");
+
     private PlainText() {}
 
-    public static String of(String raw, boolean manyLines) {
-        String lines =
-                manyLines && raw.indexOf('\r') >= 0 ? raw.replace("\r\n", "\n").replace('\r', '\n') : raw;
-        return Normalizer.normalize(lines, Normalizer.Form.NFC).strip();
-    }
-
-    /** Characters that nobody sees, a line end among them where there is one line. */
-    public static boolean hasControls(String text, boolean manyLines) {
-        return text.codePoints().anyMatch(c -> UnseenCharacters.is(c) || (c == '\n' && !manyLines));
-    }
-
-    /** What a browser pastes without meaning it is taken out; whoever sends data is told instead. */
-    public static String withoutControls(String text) {
-        if (text.codePoints().noneMatch(UnseenCharacters::is)) {
-            return text;
+    public static String of(String raw) {
+        String text = Normalizer.normalize(UnseenCharacters.normalise(raw), Normalizer.Form.NFC);
+        int start = 0;
+        int end = text.length();
+        while (start < end && isSpace(text.charAt(start))) {
+            start++;
         }
-        StringBuilder kept = new StringBuilder(text.length());
-        text.codePoints().filter(c -> !UnseenCharacters.is(c)).forEach(kept::appendCodePoint);
-        return kept.toString();
+        while (start < end && isSpace(text.charAt(end - 1))) {
+            end--;
+        }
+        return text.substring(start, end);
+    }
+
+    /** Whether a text has a forbidden character. A line break is one unless the field has several lines. */
+    public static boolean hasControls(String text, boolean manyLines) {
+        return UnseenCharacters.inText(text) || (!manyLines && text.indexOf('\n') >= 0);
+    }
+
+    /** Removes what {@link #hasControls} would reject. In a single line, line breaks become a space. */
+    public static String withoutControls(String text, boolean manyLines) {
+        String clean = UnseenCharacters.clean(text);
+        return manyLines ? clean : LINE_BREAKS.matcher(clean).replaceAll(" ");
+    }
+
+    private static boolean isSpace(char character) {
+        return Character.isWhitespace(character) || Character.isSpaceChar(character);
     }
 }

@@ -76,7 +76,12 @@ public final class TypedQuantity {
 
     /** Whether the text has a percent or currency sign although the unit is no percentage or currency. */
     public static boolean hasOtherSymbol(String typed, String unit) {
-        return (typed.contains("%") && !words(unit).contains("%")) || (typed.contains("$") && !isMoney(words(unit)));
+        return (typed.contains("%") && !isPercentage(unit)) || (typed.contains("$") && !isMoney(words(unit)));
+    }
+
+    /** Whether the unit is a percentage, however it is spelled. */
+    public static boolean isPercentage(String unit) {
+        return words(unit).contains("%");
     }
 
     private static boolean isMoney(List<String> unit) {

@@ -3,6 +3,7 @@ package org.hito.identity.community;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.hito.platform.BadInput;
+import org.hito.platform.UnseenCharacters;
 
 /** A setting that people write instead of choosing it. */
 public record WrittenSetting(String name, Part part, Kind kind, String configured, UnaryOperator<String> reader)
@@ -11,7 +12,7 @@ public record WrittenSetting(String name, Part part, Kind kind, String configure
     /** One line of text. */
     static String line(String typed, int shortest, int longest) {
         String line = typed.replaceAll("\\s+", " ");
-        if (line.length() < shortest || line.length() > longest || line.chars().anyMatch(Character::isISOControl)) {
+        if (line.length() < shortest || line.length() > longest || UnseenCharacters.inLine(line)) {
             throw new BadInput("problem.setting-text", shortest, longest);
         }
         return line;

@@ -9,6 +9,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.SecretToken;
 import org.hito.identity.SignInLinks;
 import org.hito.platform.TooMany;
+import org.hito.platform.Verbatim;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -89,7 +90,7 @@ class SignInLinkPages {
 
     @PostMapping("/confirm")
     ModelAndView signIn(
-            @RequestParam(defaultValue = "") String token,
+            @RequestParam(defaultValue = "") @Verbatim String token,
             @RequestParam @Nullable String to,
             @CookieValue(name = COOKIE, defaultValue = "") String browser,
             HttpServletRequest request,

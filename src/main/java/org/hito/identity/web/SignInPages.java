@@ -14,6 +14,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.SignIn;
 import org.hito.identity.SignInLinks;
 import org.hito.platform.TooMany;
+import org.hito.platform.Verbatim;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
@@ -73,7 +74,7 @@ class SignInPages {
     @PostMapping("/sign-in")
     String enter(
             @RequestParam(defaultValue = "") String username,
-            @RequestParam(defaultValue = "") String password,
+            @RequestParam(defaultValue = "") @Verbatim String password,
             @RequestParam @Nullable String to,
             HttpServletRequest request,
             HttpServletResponse response,

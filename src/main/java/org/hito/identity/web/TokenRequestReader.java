@@ -44,7 +44,7 @@ class TokenRequestReader {
         try {
             TokenRequest sent = json.readValue(body.isEmpty() || body.equals("null") ? "{}" : body, TokenRequest.class);
             checks.start("create-token", sent).validate();
-            return sent;
+            return checks.checked("create-token", sent);
         } catch (JacksonException malformed) {
             throw new HttpMessageNotReadableException("Invalid JSON", malformed, new ServletServerHttpRequest(request));
         }

@@ -44,7 +44,7 @@ class WebhookInput {
     /** Null if it is blank. */
     @Nullable
     String name(@Nullable String sent, InputCheck check) {
-        return StringUtils.hasText(sent) ? check.text("name", sent, MAX_NAME) : null;
+        return StringUtils.hasText(sent) ? check.line("name", sent, MAX_NAME) : null;
     }
 
     List<String> types(@Nullable List<String> sent, InputCheck check) {

@@ -13,6 +13,7 @@ import org.hito.command.NotACommand;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.BadInput;
+import org.hito.platform.UnseenCharacters;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -75,7 +76,7 @@ class EditorHomePages {
             throws IOException {
         ModelRelease release = drafts.editable(id);
         DraftFile process = drafts.file(release, file);
-        if (title.isBlank() || title.length() > MAX_TITLE || title.chars().anyMatch(Character::isISOControl)) {
+        if (title.isBlank() || title.length() > MAX_TITLE || UnseenCharacters.inLine(title)) {
             throw new BadInput("problem.model-editor-title", MAX_TITLE);
         }
         String fileId = process.freeFileId(title);

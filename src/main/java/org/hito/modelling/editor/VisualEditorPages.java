@@ -14,6 +14,7 @@ import org.hito.command.NotACommand;
 import org.hito.form.FormOption;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
+import org.hito.platform.Verbatim;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.ProtectedElements;
 import org.hito.workflow.region.TaskAssignment;
@@ -107,8 +108,8 @@ class VisualEditorPages {
             @PathVariable String id,
             @RequestParam(name = "file", defaultValue = "") String name,
             @RequestParam(defaultValue = "") String version,
-            @RequestParam(defaultValue = "") String content,
-            @RequestParam(defaultValue = "{}") String english,
+            @RequestParam(defaultValue = "") @Verbatim String content,
+            @RequestParam(defaultValue = "{}") @Verbatim String english,
             Model model) {
         ModelRelease release = drafts.editable(id);
         DraftFile file = drafts.file(release, name);

@@ -20,6 +20,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.StateMoved;
+import org.hito.platform.UnseenCharacters;
 import org.hito.workflow.engine.Deployments;
 import org.hito.workflow.engine.ModelChecks;
 import org.hito.workflow.engine.ShippedModels;
@@ -172,7 +173,7 @@ public class ModelReleases implements SubjectLoader<ModelRelease> {
     /** @param base the release that was active when the caller put the files together */
     @Transactional
     public ModelRelease draft(String description, UUID base, Map<String, byte[]> files) {
-        if (description.length() > MAX_DESCRIPTION || description.chars().anyMatch(Character::isISOControl)) {
+        if (description.length() > MAX_DESCRIPTION || UnseenCharacters.inLine(description)) {
             throw new BadInput("problem.model-release-description", MAX_DESCRIPTION);
         }
         deployments.lock();

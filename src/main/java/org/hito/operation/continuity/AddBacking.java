@@ -42,7 +42,7 @@ public class AddBacking implements InputCommand<Initiative, SentBacking, Backing
         if (kind.isEmpty()) {
             check.add(FieldError.of("kind", "required"));
         }
-        String name = check.text("name", input.name(), MAX_NAME);
+        String name = check.line("name", input.name(), MAX_NAME);
         LocalDate lastDay = check.day("ends", input.ends());
         check.validate();
         return ends.add(initiative.id(), kind.orElseThrow(), name, lastDay);

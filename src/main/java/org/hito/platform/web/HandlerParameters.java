@@ -1,6 +1,7 @@
 package org.hito.platform.web;
 
 import jakarta.servlet.http.HttpServletRequest;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.net.URLDecoder;
@@ -11,6 +12,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.platform.Secret;
+import org.hito.platform.Verbatim;
 import org.springframework.core.MethodParameter;
 import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -37,6 +40,22 @@ public final class HandlerParameters {
                 : BY_METHOD.computeIfAbsent(handler.getMethod(), method -> Stream.of(handler.getMethodParameters())
                         .flatMap(HandlerParameters::names)
                         .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    /** The names of the handler's {@link Secret} and {@link Verbatim} parameters. */
+    static Set<String> verbatim(HandlerMethod handler) {
+        return Stream.of(handler.getMethodParameters())
+                .flatMap(it -> it.getParameterType().isRecord()
+                        ? Stream.of(it.getParameterType().getRecordComponents())
+                                .filter(HandlerParameters::isVerbatim)
+                                .map(RecordComponent::getName)
+                        : names(it).filter(name -> isVerbatim(it.getParameter())))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Whether a parameter or a record component must be passed on exactly as it was sent. */
+    public static boolean isVerbatim(AnnotatedElement element) {
+        return element.isAnnotationPresent(Secret.class) || element.isAnnotationPresent(Verbatim.class);
     }
 
     private static Stream<String> names(MethodParameter parameter) {

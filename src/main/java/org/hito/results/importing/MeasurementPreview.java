@@ -58,13 +58,6 @@ public record MeasurementPreview(Mapping mapping, List<CheckedValue> values, Lis
                 .toList();
     }
 
-    /** What was assumed or not recorded. An outlier is only a hint for the preview. */
-    List<ImportWarning> warningsAfterRecording(MessageSource texts) {
-        return warnings(texts).stream()
-                .filter(it -> !it.code().equals(Findings.Kind.OUTLIER.name()))
-                .toList();
-    }
-
     private Stream<Remark> valueColumn() {
         MappedSheet sheet = mapping.sheet();
         List<Integer> columns = ValueCells.valueColumns(sheet);

@@ -14,6 +14,7 @@ import org.hito.command.InputCommand;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
+import org.hito.platform.Verbatim;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -35,7 +36,7 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.SentLin
      * @param others unknown keys
      */
     public record SentLines(
-            @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+            @Verbatim @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
             implements ExtraKeys {}
 
     /** @param recorded does not count values that were already stored or that the text repeats */
@@ -78,7 +79,7 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.SentLin
                         .toList());
         List<CheckedValue> ready = preview.ready();
         writer.write(ready);
-        return new Recorded(ready.size(), preview.warningsAfterRecording(texts));
+        return new Recorded(ready.size(), preview.warnings(texts));
     }
 
     private static Stream<FieldError> errorsByLine(CheckedValue value) {

@@ -14,6 +14,7 @@ import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Permission;
+import org.hito.platform.Verbatim;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.table.Sheet;
@@ -33,7 +34,7 @@ public class RecordValidLines implements InputCommand<TextImport, RecordValidLin
 
     /** @param others unknown keys */
     public record SentText(
-            @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+            @Verbatim @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
             implements ExtraKeys {}
 
     /** @param left the invalid lines below their headings; empty if all lines were recorded */
@@ -77,7 +78,7 @@ public class RecordValidLines implements InputCommand<TextImport, RecordValidLin
         return new TakenIn(
                 ready.size(),
                 invalidRows.isEmpty() ? "" : remainder(text, preview, invalidRows),
-                preview.warningsAfterRecording(texts));
+                preview.warnings(texts));
     }
 
     /** The lines as they were sent, unless they would mean something else without the other lines. */

@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.FieldError;
 import org.hito.organisation.register.Organisation;
-import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.measurement.Measurement;
+import org.hito.results.measurement.UsualRange;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the values of a file with the rest of their series, to find repetitions, contradictions and outliers. */
@@ -45,12 +45,9 @@ final class SeriesCheck {
             }
         });
         Indicator indicator = series.get(0).indicator();
-        Stream<BigDecimal> known = Stream.concat(
-                Stream.ofNullable(indicator.baseline()).map(Baseline::value),
-                stored.getOrDefault(indicator.id(), List.of()).stream()
-                        .filter(it -> it.series() == indicator.running().number())
-                        .map(Measurement::value));
-        usual = UsualRange.of(series.get(0).firm() == null ? known : Stream.empty(), amounts(series));
+        usual = series.get(0).firm() == null
+                ? UsualRange.of(indicator, stored.getOrDefault(indicator.id(), List.of()), amounts(series))
+                : UsualRange.around(amounts(series));
     }
 
     static List<CheckedValue> of(List<CheckedValue> values, Map<UUID, List<Measurement>> stored, Findings findings) {

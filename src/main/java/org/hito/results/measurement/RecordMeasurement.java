@@ -56,6 +56,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
     private final JsonMapper json;
     private final TeamAccess access;
     private final Indicators indicators;
+    private final MeasurementDoubts doubts;
 
     RecordMeasurement(
             Measurements measurements,
@@ -67,7 +68,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
             Clock clock,
             JsonMapper json,
             TeamAccess access,
-            Indicators indicators) {
+            Indicators indicators, MeasurementDoubts doubts) {
         this.measurements = measurements;
         this.corrections = corrections;
         this.late = late;
@@ -78,6 +79,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
         this.json = json;
         this.access = access;
         this.indicators = indicators;
+        this.doubts = doubts;
     }
 
     @Override
@@ -138,6 +140,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
 
     private Measurement keep(Indicator indicator, RecordMeasurementForm form, Map<String, String> evidence) {
         Measurement made = createAndLog(indicator, form, evidence);
+        doubts.check(indicator, made);
         measurements.addAll(indicator.id(), List.of(made));
         return made;
     }

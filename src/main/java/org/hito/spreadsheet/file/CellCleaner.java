@@ -3,6 +3,7 @@ package org.hito.spreadsheet.file;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
+import org.hito.platform.UnseenCharacters;
 
 /** Removes what copying and wrong encodings leave in the text of a cell. */
 final class CellCleaner {
@@ -13,10 +14,7 @@ final class CellCleaner {
     /** The UTF-8 bytes of a Latin letter, a punctuation mark or a byte order mark, decoded as Windows-1252 or Latin-1. */
     private static final Pattern DOUBLE_ENCODED = Pattern.compile("(?:[ÂÃ]|â[€‚„\\x80\\x82\\x84]|ï»)" + CONTINUATION);
 
-    private static final Pattern INVISIBLE =
-            Pattern.compile("[\\x00\\x1a\\xad\\u200b\\u200e\\u202a\\u202c\\u2060\\ufeff]");
     private static final Pattern SPACE = Pattern.compile("\\h");
-    private static final Pattern LINE_BREAK = Pattern.compile("\\R");
 
     private CellCleaner() {}
 
@@ -25,8 +23,7 @@ final class CellCleaner {
         if (printableAscii(text)) {
             return text;
         }
-        String visible = INVISIBLE.matcher(text).replaceAll("");
-        return LINE_BREAK.matcher(SPACE.matcher(visible).replaceAll(" ")).replaceAll("\n");
+        return SPACE.matcher(UnseenCharacters.clean(text)).replaceAll(" ");
     }
 
     /** Turns {@code CaÃ±ada} into {@code Cañada}. */

@@ -51,7 +51,7 @@ public class SaveView implements InputCommand<None, SaveView.SavedViewInput, Sav
 
     @Override
     public SavedView execute(None none, SavedViewInput input, InputCheck check) {
-        String name = check.text("name", input.name(), MAX_NAME);
+        String name = check.line("name", input.name(), MAX_NAME);
         check.validate();
         InboxFilter filter = work.filter(input.type(), input.initiative(), input.due(), input.scope());
         List<SavedView> mine = views.mine();

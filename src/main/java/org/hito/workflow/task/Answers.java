@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.hito.form.FieldError;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
@@ -37,14 +38,23 @@ public record Answers(ObjectNode data) {
 
     /** The same of every field that asks for the day of what has been: of data, a meeting, a document. */
     List<FieldError> notAhead(List<FormField> fields, CommunityCalendar calendar) {
-        return fields.stream()
-                .flatMap(it -> HAPPENED.equals(it.properties().get(DAY))
-                        ? notAhead(it.key(), calendar).stream()
-                        : inside(it).entrySet().stream()
-                                .flatMap(part -> part.getValue().notAhead(it.children(), calendar).stream()
-                                        .map(error -> new FieldError(
-                                                part.getKey() + error.field(), error.code(), error.args()))))
+        return days(fields, "")
+                .filter(it -> HAPPENED.equals(it.field().properties().get(DAY)) && calendar.ahead(it.day()))
+                .map(it -> FieldError.notAfter(it.path(), calendar.today()))
                 .toList();
+    }
+
+    /** @param path with row numbers, as in errors */
+    record AnsweredDay(FormField field, String path, LocalDate day) {}
+
+    /** The dates that can be entered in these fields, including those in groups and lists. */
+    Stream<AnsweredDay> days(List<FormField> fields, String prefix) {
+        return fields.stream()
+                .filter(it -> !it.readonly())
+                .flatMap(it -> it.type() == FieldType.DATE
+                        ? day(it.key()).stream().map(day -> new AnsweredDay(it, prefix + it.key(), day))
+                        : inside(it).entrySet().stream()
+                                .flatMap(part -> part.getValue().days(it.children(), prefix + part.getKey())));
     }
 
     /** What stands in a group or in the rows of a list, by the beginning of its path. */

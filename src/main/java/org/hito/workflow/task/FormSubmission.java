@@ -32,12 +32,14 @@ public class FormSubmission {
     private final InputChecks checks;
     private final JsonMapper json;
     private final CommunityCalendar calendar;
+    private final FormDates dates;
 
-    FormSubmission(Documents documents, InputChecks checks, JsonMapper json, CommunityCalendar calendar) {
+    FormSubmission(Documents documents, InputChecks checks, JsonMapper json, CommunityCalendar calendar, FormDates dates) {
         this.documents = documents;
         this.checks = checks;
         this.json = json;
         this.calendar = calendar;
+        this.dates = dates;
     }
 
     /** @param evidence SHA-256 (hex) of the documents that the data name, by id */
@@ -62,12 +64,14 @@ public class FormSubmission {
         outcome.documents().stream()
                 .filter(it -> !evidence.containsKey(it.id()))
                 .forEach(it -> errors.add(FieldError.of(it.field(), "document")));
-        Set<String> refused = errors.stream().map(FieldError::field).collect(Collectors.toSet());
         Answers answers = new Answers(outcome.data());
+        errors.addAll(dates.errors(schema, answers, initial));
+        Set<String> refused = errors.stream().map(FieldError::field).collect(Collectors.toSet());
         Stream.concat(answers.notAhead(schema.fields(), calendar).stream(), between.apply(answers).stream())
                 .filter(it -> !refused.contains(it.field()))
                 .forEach(errors::add);
         refuse(schema, errors);
+        dates.question(schema, answers, initial);
         return new Accepted(outcome.data(), evidence);
     }
 

@@ -8,6 +8,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.Community;
@@ -30,6 +31,9 @@ class FindingTest {
             """
             {"data":{"title":"Falta un recibo","words":"El gasto de marzo no tiene recibo","owner":"%s","due":"2199-03-01","entry":%s}}
             """;
+
+    @Autowired
+    CommunityCalendar calendar;
 
     @Autowired
     Community community;
@@ -154,7 +158,7 @@ class FindingTest {
         mvc.perform(post("/findings/" + id + "/owner")
                 .with(as.visitor(auditor))
                 .param("owner", next.toString())
-                .param("due", "2199-03-01"));
+                .param("due", calendar.today().plusYears(1).toString()));
         assertThat(firstTask(next)).contains("/findings/" + id);
         assertThat(JsonPath.<Integer>read(send(200, owner, get("/api/tasks"), ""), "$.items.length()"))
                 .isZero();
@@ -247,7 +251,7 @@ class FindingTest {
         mvc.perform(typed(post("/findings/new"), auditor, second, "Del segundo")
                 .param("words", "Falta")
                 .param("owner", community.person("owner", null).toString())
-                .param("due", "2199-03-01")
+                .param("due", calendar.today().plusYears(1).toString())
                 .param("_action", "complete"));
         assertThat(visit(auditor, get("/findings"))).contains("Del segundo");
         assertThat(visit(auditor, get(second))).as("the draft goes with it").doesNotContain("Del segundo");

@@ -194,7 +194,7 @@ class MeasurementFileTest {
         send(200, "", JsonPath.read(answered, "$.text"), stage);
         send(200, "?decimal=POINT", "Ventas;2024;7.125", stage);
         assertThat(list(send(200, "", "Ventas;2025;7.125", stage), "warnings[*].code"))
-                .containsExactly("DECIMAL_ASSUMED");
+                .containsExactly("DECIMAL_ASSUMED", "OUTLIER");
 
         String stored = api("/api/indicators/" + sales + "/measurements", stage.director());
         assertThat(list(stored, "items[*].value")).containsExactly(6.16, 7.13, 7125);

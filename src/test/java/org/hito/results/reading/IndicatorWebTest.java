@@ -24,6 +24,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.web.util.HtmlUtils;
 import tools.jackson.databind.json.JsonMapper;
 
 /** An indicator from its definition to its reading, by page and by interface. */
@@ -212,6 +213,69 @@ class IndicatorWebTest {
     }
 
     @Test
+    void an_implausible_measurement_is_asked_about_in_forms_and_imports() {
+        Stage stage = scene.registered();
+        UUID director = stage.director();
+        String id = percentage(stage);
+        String file = scene.upload(stage);
+
+        assertThat(page(200, typed("/indicators/" + id + "/measurements", "325,5 millones"), director))
+                .contains("nunca ha pasado de 100", "_warned");
+        assertThat(api(200, get("/api/indicators/" + id), director)).contains("NO_DATA");
+        assertThat(api(201, measurement(id, TODAY, 100, file), director)).doesNotContain("warnings");
+        assertThat(api(201, measurement(id, TODAY, 101, file), director)).contains("PERCENTAGE_ABOVE_100");
+        assertThat(api(201, measurement(id, TODAY, 2, file), director)).contains("UNUSUAL_MEASUREMENT");
+        MockHttpServletRequestBuilder lines = post("/api/initiatives/" + stage.initiative() + "/measurements")
+                .contentType("application/json")
+                .content("{\"text\":\"Cobertura;%s;120\"}".formatted(TODAY.minusDays(1)));
+        assertThat(api(200, lines, director)).contains("OUTLIER");
+        assertThat(api(201, measurement(id, TODAY, 130, file), director))
+                .as("the series has been above 100")
+                .doesNotContain("warnings");
+    }
+
+    @Test
+    void a_task_records_an_implausible_measurement_only_after_confirmation() {
+        Stage stage = scene.registered();
+        String id = percentage(stage);
+        jdbc.sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?")
+                .param(stage.initiative())
+                .update();
+        jdbc.sql("UPDATE results_indicator SET defined_at = defined_at - interval '2 years' WHERE initiative = ?")
+                .param(stage.initiative())
+                .update();
+        late.ask();
+        String task = "/tasks/"
+                + scene.open(stage).get(scene.waiting(stage).indexOf(TASK)).id();
+
+        String asked = page(200, typed(task, "325"), stage.director());
+        assertThat(scene.waiting(stage)).contains(TASK);
+        String doubt = HtmlUtils.htmlUnescape(asked.split("name=\"_warned\" value=\"")[1].split("\"")[0]);
+        page(200, typed(task, "325").param("_warned", doubt), stage.director());
+        page(200, typed(task, "326").param("_warned", doubt).param("_action", "anyway"), stage.director());
+        page(302, typed(task, "325").param("_warned", doubt).param("_action", "anyway"), stage.director());
+
+        assertThat(JsonPath.<Integer>read(api(200, get("/api/indicators/" + id), stage.director()), "$.last.value"))
+                .isEqualTo(325);
+    }
+
+    /** An indicator in per cent with a target of 100 and a baseline of 40, which is older than any record may be. */
+    private String percentage(Stage stage) {
+        String results = "/initiatives/" + stage.initiative() + "/results";
+        page(302, defined(results, "Cobertura", "%", stage.director()).param("known", "NO"), stage.director());
+        String id = JsonPath.read(
+                api(200, get("/api" + results.replace("results", "indicators")), stage.director()), "$.items[0].id");
+        String baseline = "\"baseline\":40,\"baselineDate\":\"1973-10-24\",\"baselineSource\":\"Censo\"";
+        assertThat(api(200, sent("/api/indicators/" + id + "/baseline", baseline), stage.director()))
+                .doesNotContain("warnings");
+        return id;
+    }
+
+    private static MockHttpServletRequestBuilder typed(String path, String value) {
+        return post(path).param("day", TODAY.toString()).param("value", value).param("source", "Encuesta");
+    }
+
+    @Test
     void measurements_come_from_a_spreadsheet_all_or_none() {
         Stage stage = scene.registered();
         UUID director = stage.director();
@@ -232,7 +296,7 @@ class IndicatorWebTest {
         assertThat(JsonPath.<Double>read(list, "$.items[0].last.value")).isEqualTo(1250.5);
         String sent = "{\"text\":\"Firmas certificadas;%s;7;Censo\"}".formatted(TODAY);
         assertThat(api(200, post(path).contentType("application/json").content(sent), director))
-                .isEqualTo("{\"recorded\":1}");
+                .contains("\"recorded\":1", "OUTLIER");
         api(403, post(path).contentType("application/json").content(sent), scene.chair(stage));
     }
 
@@ -274,11 +338,15 @@ class IndicatorWebTest {
     }
 
     private MockHttpServletRequestBuilder defined(String results, String name, UUID director) {
+        return defined(results, name, "empresas", director);
+    }
+
+    private MockHttpServletRequestBuilder defined(String results, String name, String unit, UUID director) {
         String form = api(200, get("/api/forms/define-indicator?initiative=" + results.split("/")[2]), director);
         return post(results + "/new")
                 .param("subject", "INITIATIVE")
                 .param("name", name)
-                .param("unit", "empresas")
+                .param("unit", unit)
                 .param("direction", "UP")
                 .param("area", "FIRMS")
                 .param("level", "FINAL")

@@ -7,6 +7,7 @@ import org.hito.identity.IdentityChecks;
 import org.hito.identity.People;
 import org.hito.identity.passkey.Passkeys;
 import org.hito.identity.web.OwnPath;
+import org.hito.platform.Verbatim;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -40,7 +41,7 @@ class PasskeyCheckPages {
 
     @PostMapping
     ModelAndView check(
-            @RequestParam(defaultValue = "") String credential,
+            @RequestParam(defaultValue = "") @Verbatim String credential,
             @RequestParam @Nullable String to,
             HttpServletRequest request) {
         if (forms.shown(people.current(), credential, request)) {

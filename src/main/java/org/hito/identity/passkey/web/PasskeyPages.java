@@ -8,6 +8,7 @@ import org.hito.identity.NewCredentials;
 import org.hito.identity.People;
 import org.hito.identity.passkey.Passkeys;
 import org.hito.identity.web.Sessions;
+import org.hito.platform.Verbatim;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -51,7 +52,7 @@ class PasskeyPages {
 
     @PostMapping("/me/passkeys")
     String add(
-            @RequestParam(defaultValue = "") String credential,
+            @RequestParam(defaultValue = "") @Verbatim String credential,
             @RequestParam(defaultValue = "") String label,
             HttpServletRequest request,
             RedirectAttributes redirect) {

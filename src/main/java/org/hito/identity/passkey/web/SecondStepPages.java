@@ -9,6 +9,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.passkey.Passkeys;
 import org.hito.identity.web.OwnPath;
 import org.hito.identity.web.Sessions;
+import org.hito.platform.Verbatim;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -44,7 +45,7 @@ class SecondStepPages {
 
     @PostMapping
     ModelAndView enter(
-            @RequestParam(defaultValue = "") String credential,
+            @RequestParam(defaultValue = "") @Verbatim String credential,
             @RequestParam(defaultValue = "") String label,
             @RequestParam @Nullable String to,
             HttpServletRequest request,

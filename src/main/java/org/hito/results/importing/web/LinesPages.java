@@ -14,6 +14,7 @@ import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.Sha256;
+import org.hito.platform.Verbatim;
 import org.hito.platform.past.TodayOnly;
 import org.hito.results.importing.CheckedValue;
 import org.hito.results.importing.MeasurementImporter;
@@ -140,7 +141,7 @@ class LinesPages {
     @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/initiatives/{id}/measurements/preview")
     String paste(
             @PathVariable String id,
-            @RequestParam(defaultValue = "") String text,
+            @RequestParam(defaultValue = "") @Verbatim String text,
             HttpServletResponse response,
             Model model) {
         UUID initiative = Ids.ofInitiative(id);

@@ -3,10 +3,12 @@ package org.hito.workflow.task.web;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.command.Confirmation;
 import org.hito.command.NotACommand;
+import org.hito.command.OpenDoubts;
 import org.hito.form.FieldError;
 import org.hito.form.FormBody;
 import org.hito.form.FormData;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.ui.Model;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -47,6 +50,7 @@ class TaskPages {
     private final WhatFollows follows;
     private final TaskBrowserForm browser;
     private final TaskConfirmations confirmations;
+    private final TransactionTemplate transaction;
 
     TaskPages(
             TaskPage taskPage,
@@ -54,13 +58,14 @@ class TaskPages {
             CompleteTask complete,
             WhatFollows follows,
             TaskBrowserForm browser,
-            TaskConfirmations confirmations) {
+            TaskConfirmations confirmations, TransactionTemplate transaction) {
         this.taskPage = taskPage;
         this.handle = handle;
         this.complete = complete;
         this.follows = follows;
         this.browser = browser;
         this.confirmations = confirmations;
+        this.transaction = transaction;
     }
 
     @GetMapping("/tasks/{id}")
@@ -107,7 +112,10 @@ class TaskPages {
             if (question.isPresent()) {
                 return question.get().show(model);
             }
-            complete.execute(id, data);
+            if (!completeIfConfirmed(id, data, typed)) {
+                model.addAttribute("doubts", OpenDoubts.texts());
+                return edited(model, shown, handed, typed, List.of(), locale);
+            }
         } catch (FormInvalid invalid) {
             response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             return edited(model, taskPage.show(id), handed, typed, invalid.fieldErrors(), locale);
@@ -123,6 +131,18 @@ class TaskPages {
             return edited(model, taskPage.show(id), handed, typed, List.of(), locale);
         }
         return next(id, flash);
+    }
+
+    /** The usual button confirms nothing. Only the one beside the doubts does. */
+    private boolean completeIfConfirmed(String id, ObjectNode data, MultiValueMap<String, String> typed) {
+        Map<String, List<String>> answer = "anyway".equals(typed.getFirst(FormBody.ACTION)) ? typed : Map.of();
+        transaction.executeWithoutResult(status -> {
+            complete.execute(id, data);
+            if (!OpenDoubts.areConfirmed(answer)) {
+                status.setRollbackOnly();
+            }
+        });
+        return OpenDoubts.areConfirmed(answer);
     }
 
     /** What is sent is the draft until it is taken: whoever leaves a refusal to look something up finds it all again. */

@@ -1,0 +1,50 @@
+package org.hito.command;
+
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.hito.form.FieldError;
+import org.hito.platform.Doubts;
+import org.hito.platform.web.Moments;
+import org.springframework.stereotype.Component;
+
+/** The rule for the dates of records, in forms and in commands without a form. */
+@Component
+public class DateRule {
+
+    /** No record of a cluster initiative is older. The limit also excludes the zero dates of spreadsheets and of Unix. */
+    private static final LocalDate FIRST_DATE = LocalDate.of(1980, 1, 1);
+
+    private static final int DISTANT_YEARS = 10;
+
+    private final Doubts doubts;
+    private final Moments moments;
+
+    DateRule(Doubts doubts, Moments moments) {
+        this.doubts = doubts;
+        this.moments = moments;
+    }
+
+    /** The error for a date that no record can have. */
+    public Optional<FieldError> error(String field, LocalDate day) {
+        if (day.isBefore(FIRST_DATE)) {
+            return Optional.of(FieldError.notBefore(field, FIRST_DATE));
+        }
+        return day.isAfter(FieldError.LAST_DATE)
+                ? Optional.of(FieldError.notAfter(field, FieldError.LAST_DATE))
+                : Optional.empty();
+    }
+
+    /** Raises a doubt about a date that is many years away. */
+    public void question(LocalDate day) {
+        if (Math.abs(ChronoUnit.YEARS.between(day, moments.today())) >= DISTANT_YEARS) {
+            doubts.raise("DISTANT_DATE", moments.day(day), DISTANT_YEARS);
+        }
+    }
+
+    /** Reports the error, or else any doubt. */
+    void check(String field, LocalDate day, Consumer<FieldError> errors) {
+        error(field, day).ifPresentOrElse(errors, () -> question(day));
+    }
+}

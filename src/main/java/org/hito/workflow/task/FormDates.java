@@ -1,0 +1,81 @@
+package org.hito.workflow.task;
+
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.hito.command.DateRule;
+import org.hito.form.FieldError;
+import org.hito.form.FormSchema;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.Resource;
+import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Applies the {@link DateRule} to the new dates in a form. An initial value is exempt, so that an old record stays editable.
+ * So is a field with the property {@code historical}. The standard form decides for all its versions and regional copies.
+ * A date that a chamber has added may mean anything, so it is questioned but never rejected.
+ */
+@Component
+class FormDates {
+
+    private static final String HISTORICAL = "historical";
+
+    private record FieldKey(String form, String key) {}
+
+    private record Entered(String path, LocalDate day, boolean standard) {}
+
+    private final DateRule rule;
+
+    /** Whether each date field of the standard forms is historical. */
+    private final Map<FieldKey, Boolean> standard = new HashMap<>();
+
+    FormDates(DateRule rule, JsonMapper json) throws IOException {
+        this.rule = rule;
+        for (Resource file : new PathMatchingResourcePatternResolver().getResources("classpath*:forms/*/*.form")) {
+            JsonNode form = json.readTree(file.getContentAsByteArray());
+            register(form.path("id").asString(), form);
+        }
+    }
+
+    List<FieldError> errors(FormSchema schema, Answers answers, @Nullable ObjectNode initial) {
+        return entered(schema, answers, initial)
+                .filter(Entered::standard)
+                .flatMap(it -> rule.error(it.path(), it.day()).stream())
+                .toList();
+    }
+
+    void question(FormSchema schema, Answers answers, @Nullable ObjectNode initial) {
+        entered(schema, answers, initial).forEach(it -> rule.question(it.day()));
+    }
+
+    /** Rows can move, so a date counts as initial if any row had it under the same key. */
+    private Stream<Entered> entered(FormSchema schema, Answers answers, @Nullable ObjectNode initial) {
+        return answers.days(schema.fields(), "")
+                .filter(it -> initial == null
+                        || !initial.findValuesAsString(it.field().key())
+                                .contains(it.day().toString()))
+                .filter(it -> !"true".equals(it.field().properties().get(HISTORICAL)))
+                .flatMap(it -> {
+                    Boolean historical = standard.get(new FieldKey(schema.id(), it.field().key()));
+                    return Boolean.TRUE.equals(historical)
+                            ? Stream.empty()
+                            : Stream.of(new Entered(it.path(), it.day(), historical != null));
+                });
+    }
+
+    private void register(String form, JsonNode component) {
+        if (component.path("type").asString("").equals("datetime")) {
+            standard.put(
+                    new FieldKey(form, component.path("key").asString()),
+                    component.path("properties").path(HISTORICAL).asString("").equals("true"));
+        }
+        component.path("components").forEach(it -> register(form, it));
+    }
+}
