@@ -3,6 +3,7 @@ package org.hito.audit;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -33,7 +34,25 @@ public record Comparison(
         Reading reading,
         Set<String> later,
         boolean entered,
-        boolean repeated) {
+        boolean repeated,
+        Amended amended) {
+
+    /**
+     * The corrections and annulments that apply to the earlier entries.
+     *
+     * @param reading converts their values, which were read from the table
+     */
+    public record Amended(List<Amendable> types, Reading reading) {
+
+        static final Amended NEVER = new Amended(List.of(), (event, value) -> value);
+
+        Optional<Amendment> read(String event, Map<String, @Nullable Object> data) {
+            return types.stream()
+                    .filter(it -> it.corrected().equals(event) || it.annulled().equals(event))
+                    .findFirst()
+                    .map(it -> new Amendment(it, event, data, reading));
+        }
+    }
 
     /** A field whose logged value is the name of the event. */
     public static final String STATUS = "status";
@@ -62,24 +81,31 @@ public record Comparison(
             Match match,
             Rows rows,
             Reading reading) {
-        this(name, events, ids, fields, match, rows, reading, Set.of(), false, false);
+        this(name, events, ids, fields, match, rows, reading, Set.of(), false, false, Amended.NEVER);
     }
 
     /** Marks fields that entries have had only since a later release. */
     public Comparison since(String... fields) {
         Set<String> all = new HashSet<>(later);
         all.addAll(List.of(fields));
-        return new Comparison(name, events, ids, this.fields, match, rows, reading, Set.copyOf(all), entered, repeated);
+        return new Comparison(name, events, ids, this.fields, match, rows, reading, Set.copyOf(all), entered, repeated, amended);
     }
 
     /** Reports a row without any entry, even if all its fields are marked with {@link #since}. */
     public Comparison alwaysEntered() {
-        return new Comparison(name, events, ids, fields, match, rows, reading, later, true, repeated);
+        return new Comparison(name, events, ids, fields, match, rows, reading, later, true, repeated, amended);
     }
 
     /** Uses this comparison for proofs only. */
     public Comparison repeating() {
-        return new Comparison(name, events, ids, fields, match, rows, reading, later, entered, true);
+        return new Comparison(name, events, ids, fields, match, rows, reading, later, entered, true, amended);
+    }
+
+    /** Also reads the corrections and annulments of these types. */
+    public Comparison amendedBy(Amended amendments) {
+        Set<String> all = new HashSet<>(events);
+        amendments.types().forEach(it -> all.addAll(List.of(it.corrected(), it.annulled())));
+        return new Comparison(name, Set.copyOf(all), ids, fields, match, rows, reading, later, entered, repeated, amendments);
     }
 
     /** The page that reports a deleted row, or null if the page was the row's own. */

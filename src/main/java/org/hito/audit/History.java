@@ -233,6 +233,17 @@ public class History {
                 .set();
     }
 
+    /** The entries that record edits of one record, the newest first. */
+    public List<HistoryEntry> of(ChangeLog log, int limit) {
+        return jdbc.sql(SELECT + " AND e.event = ANY (:events) AND v.data LIKE ALL (:values) ORDER BY e.seq DESC LIMIT :limit")
+                .param("stream", log.stream().name())
+                .param("events", log.events().toArray(String[]::new))
+                .param("values", log.values().stream().map(it -> "%" + it + "%").toArray(String[]::new))
+                .param("limit", limit)
+                .query((row, n) -> entry(row))
+                .list();
+    }
+
     /** Number of the last entry of an event, or 0 where there is none. */
     public long last(AuditStream stream, String event) {
         return jdbc.sql("SELECT coalesce(max(seq), 0) FROM audit_entry WHERE stream = ? AND event = ?")

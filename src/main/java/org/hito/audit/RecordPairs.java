@@ -3,6 +3,7 @@ package org.hito.audit;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,6 +99,11 @@ final class RecordPairs {
 
     /** An entry; they come in their order. */
     void told(String stream, long seq, String event, @Nullable String author, Map<String, @Nullable Object> data) {
+        Optional<Amendment> amendment = kind.amended().read(event, data);
+        if (amendment.isPresent()) {
+            amend(stream, seq, amendment.get());
+            return;
+        }
         List<Side> told = pair(stream, data).told;
         Map<String, Value> values = new LinkedHashMap<>();
         if ((kind.match() == Match.LAST || kind.match() == Match.COPY) && !told.isEmpty()) {
@@ -116,6 +122,73 @@ final class RecordPairs {
             }
         }
         told.add(new Side(values, seq, null));
+    }
+
+    private void amend(String stream, long seq, Amendment amendment) {
+        if (kind.ids().isEmpty()) {
+            amendByValues(pair(stream, Map.of()).told, seq, amendment);
+            return;
+        }
+        List<Key> about = pairs.keySet().stream()
+                .filter(it -> it.ids.contains(amendment.record()) && it.stream.equals(stream))
+                .toList();
+        for (Key key : about) {
+            List<Side> told = Objects.requireNonNull(pairs.remove(key)).told;
+            if (!amendment.annuls()) {
+                Pair pair = pairs.computeIfAbsent(corrected(key, amendment), it -> new Pair());
+                told.forEach(it -> pair.told.add(corrected(it, seq, amendment)));
+            }
+        }
+    }
+
+    /** Entries without an id are told apart by their values. Older ones may lack some, so the fullest match wins. */
+    private void amendByValues(List<Side> told, long seq, Amendment amendment) {
+        if (!kind.name().equals(amendment.type().name())) {
+            return;
+        }
+        told.stream()
+                .filter(side -> kind.fields().stream().allMatch(it -> !amendment.has(it) || had(side, it, amendment)))
+                .max(Comparator.comparingInt(it -> it.values.size()))
+                .ifPresent(side -> {
+                    told.remove(side);
+                    if (!amendment.annuls()) {
+                        told.add(corrected(side, seq, amendment));
+                    }
+                });
+    }
+
+    private Key corrected(Key key, Amendment amendment) {
+        List<@Nullable String> ids = new ArrayList<>(key.ids);
+        for (int i = 0; i < ids.size(); i++) {
+            String field = kind.ids().get(i);
+            if (amendment.changes(field) && Objects.equals(ids.get(i), plain(amendment.before(field)))) {
+                ids.set(i, plain(amendment.after(field)));
+            }
+        }
+        return new Key(key.stream, ids);
+    }
+
+    /** A correction counts only if it starts from the logged value. Otherwise it would make a forged value valid. */
+    private Side corrected(Side side, long seq, Amendment amendment) {
+        Map<String, Value> values = new LinkedHashMap<>(side.values);
+        for (String field : kind.fields()) {
+            if (amendment.changes(field) && had(side, field, amendment)) {
+                Object after = amendment.after(field);
+                Object read = amendment.reading().of(amendment.event(), after);
+                boolean erased = Comparison.UNTOLD.equals(read);
+                String at = "data/" + Amendable.key(field) + "/after";
+                values.put(field, new Value(after, erased ? after : read, seq, at));
+                if (erased && kind.later().contains(field)) {
+                    values.remove(field);
+                }
+            }
+        }
+        return new Side(values, side.seq, null);
+    }
+
+    private boolean had(Side side, String field, Amendment amendment) {
+        Object before = amendment.before(field);
+        return !known(field, side) || Comparison.UNTOLD.equals(before) || side.value(field).isSame(Value.kept(before));
     }
 
     /** Null where the entry says nothing of the field. */

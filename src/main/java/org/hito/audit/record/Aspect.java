@@ -7,6 +7,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.hito.audit.Amendable;
 import org.hito.audit.Comparison;
 import org.hito.audit.Difference;
 import org.hito.audit.HistoryEntry;
@@ -79,6 +80,10 @@ public interface Aspect {
 
     /** Both texts are English and appear in the manual. */
     record NotCompared(String what, String reason) implements Aspect {}
+
+    record Amended(Amendable records) implements Aspect {}
+
+    record Reference(String table, String column, String condition) implements Aspect {}
 
     record Recheck(BiPredicate<String, Difference> repeats) implements Aspect {}
 

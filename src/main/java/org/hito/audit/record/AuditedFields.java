@@ -147,7 +147,7 @@ record AuditedFields<T>(@Nullable Function<T, AuditStream> stream, List<Field<T>
     }
 
     /** Skips values from which a name was erased, and replaces the id of a merged organisation with that of its survivor. */
-    private record LoggedValues(Map<String, String> keys, Survivors survivors) implements Reading {
+    record LoggedValues(Map<String, String> keys, Survivors survivors) implements Reading {
 
         @Override
         public @Nullable Object of(String event, @Nullable Object value) {

@@ -2,11 +2,13 @@ package org.hito.audit.record;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.audit.Amendable;
 import org.hito.audit.Comparison;
 import org.hito.audit.Difference;
 import org.hito.audit.record.Aspect.Check;
@@ -35,7 +37,7 @@ class DeclaredComparisons implements Comparison.Source {
         this.rows = rows;
         this.jdbc = jdbc;
         this.factories = SingletonSupplier.of(() -> types.all().stream()
-                .flatMap(this::suppliers)
+                .flatMap(type -> suppliers(type).map(it -> amended(type, it)))
                 .map(it -> new Factory(it, it.get()))
                 .toList());
         this.checks = SingletonSupplier.of(() -> types.all(Check.class));
@@ -47,6 +49,21 @@ class DeclaredComparisons implements Comparison.Source {
                 type.all(Comparisons.class).stream().map(Comparisons::create);
         Supplier<List<Comparison>> simple = () -> List.of(type.fields().comparison(type, rows, new Survivors(jdbc)));
         return type.fields().isEmpty() ? byHand : Stream.concat(Stream.of(simple), byHand);
+    }
+
+    /** The comparisons of one type, as they read the tables. */
+    List<Comparison> of(RecordType<?> type) {
+        return suppliers(type).flatMap(it -> it.get().stream()).toList();
+    }
+
+    private Supplier<List<Comparison>> amended(RecordType<?> type, Supplier<List<Comparison>> create) {
+        List<Amendable> records = type.all(Aspect.Amended.class).stream().map(Aspect.Amended::records).toList();
+        return records.isEmpty() ? create : () -> {
+            Comparison.Amended amended = new Comparison.Amended(records, new AuditedFields.LoggedValues(Map.of(), new Survivors(jdbc)));
+            return create.get().stream()
+                    .map(it -> it.amendedBy(amended))
+                    .toList();
+        };
     }
 
     /** Some comparisons exist only for today, so a reading of the past must not be the one that takes the samples. */

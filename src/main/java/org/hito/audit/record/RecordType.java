@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.hito.audit.Amendable;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Difference;
@@ -323,6 +324,38 @@ public final class RecordType<T> {
             throw new IllegalArgumentException("Record type " + name + " does not declare the event " + event);
         }
         return fields.entry(event, record);
+    }
+
+    // Corrections
+
+    /**
+     * Lets a register correct and annul the rows of the main table, without a change to the comparisons. Other systems receive
+     * {@code hito.<name>.corrected} and {@code hito.<name>.annulled}.
+     *
+     * @param apiName the permanent name below {@code /records}
+     * @param corrected a new audit event, whose sentence may use {@code {recordTitle}}; likewise {@code annulled}
+     */
+    public RecordType<T> amendable(String apiName, String corrected, String annulled) {
+        return amendable(new Amendable(apiName, table(), corrected, annulled));
+    }
+
+    /** The same for the rows of a part. */
+    public RecordType<T> amendable(Amendable records) {
+        String path = "/records/" + records.name() + "/{record}";
+        return with(new Aspect.Amended(records))
+                .events(records.corrected(), records.annulled())
+                .with(PublishedEvents.of(records.name(), path, "record=" + Amendable.RECORD)
+                        .on("corrected", records.corrected())
+                        .on("annulled", records.annulled()));
+    }
+
+    /**
+     * A column without a foreign key that holds the id of a record of any type. That record cannot be annulled while it does.
+     *
+     * @param condition on the row {@code it}; it leaves out rows that no longer count
+     */
+    public RecordType<T> refersTo(String column, String condition) {
+        return with(new Aspect.Reference(table(), column, condition));
     }
 
     // Hand-written comparisons

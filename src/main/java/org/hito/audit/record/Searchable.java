@@ -39,7 +39,7 @@ public record Searchable(
     }
 
     /** The SQL for a path with columns in braces. */
-    static String link(String url) {
+    public static String link(String url) {
         return "concat('" + url.replace("{", "', ").replace("}", ", '") + "')";
     }
 

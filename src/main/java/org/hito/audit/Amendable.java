@@ -1,0 +1,24 @@
+package org.hito.audit;
+
+/**
+ * Records that are corrected in place and annulled by deleting their row. The audit entry of such an amendment names the record,
+ * and has each changed value with {@code before} and {@code after}. A comparison applies it to the earlier entries.
+ *
+ * @param name the type's permanent name in the API
+ * @param table has the column {@code id}
+ * @param corrected the audit event of a correction
+ * @param annulled the audit event of an annulment
+ */
+public record Amendable(String name, String table, String corrected, String annulled) {
+
+    /** The field with the id of the record. */
+    public static final String RECORD = "amendedRecord";
+
+    /** The field with the person who entered the record. The entry's own actor is the one who amended it. */
+    public static final String ENTERED_BY = "enteredBy";
+
+    /** The key under which an amendment logs a field of a comparison. */
+    public static String key(String field) {
+        return field.equals(Comparison.AUTHOR) ? ENTERED_BY : field;
+    }
+}
