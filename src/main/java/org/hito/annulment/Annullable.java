@@ -2,8 +2,10 @@ package org.hito.annulment;
 
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.audit.ChangeLog;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A type of record that can be annulled. A bean of this type gets the page and the API route {@code /records/<type>/<id>/annul}.
@@ -38,6 +40,21 @@ public interface Annullable<R> {
 
     /** Throws {@link DependentRecords} if other records depend on this one. Otherwise it calls {@link Annulments#add}. */
     void annul(R record, String grounds);
+
+    /** The page to show after an annulment. */
+    default String list(R record) {
+        return page(record);
+    }
+
+    /** The record's own page, such as {@code /needs/{id}}. The layout adds the links that correct and annul it. */
+    default @Nullable String pagePattern() {
+        return null;
+    }
+
+    /** The audit entries of the record's corrections, which its page lists. */
+    default @Nullable ChangeLog changes(R record) {
+        return null;
+    }
 
     default boolean correctable() {
         return false;

@@ -8,11 +8,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.audit.Amendable;
 import org.hito.audit.Comparison;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.audit.record.TrailedRows;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.Cursor;
+import org.hito.platform.PageOf;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -20,12 +23,15 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Stores annulments with their audit entries. The annulled row itself is never changed, so its own comparison stays true. */
+/** Stores annulments with their audit entries. The row of an entry of money is never changed, so its own comparison stays true. */
 @Component
 public class Annulments {
 
     /** The name of the comparisons of annulments. */
     public static final String COMPARISON = "annulment";
+
+    /** The audit field with the title of a record whose row is deleted. */
+    public static final String TITLE = "recordTitle";
 
     private static final String RECORD = "annulled";
     private static final Rows<Annulment> ROW = Rows.of(Annulment.class);
@@ -74,6 +80,46 @@ public class Annulments {
                 Comparison.Reading::unlessErased);
     }
 
+    /** The same for a type whose annulled rows are deleted. Its declaration need not add it. */
+    public static Comparison comparison(TrailedRows rows, Amendable records) {
+        String query =
+                """
+                SELECT record AS annulled, initiative, title AS "recordTitle", grounds, at AS "annulledAt", person AS actor
+                FROM annulment WHERE type = '%s'
+                """
+                        .formatted(records.name());
+        return new Comparison(
+                        COMPARISON,
+                        Set.of(records.annulled()),
+                        List.of(RECORD),
+                        List.of(TITLE, "grounds", "annulledAt", Comparison.AUTHOR),
+                        Comparison.Match.LAST,
+                        rows.of("/records/" + records.name() + "/{id}", RECORD, query),
+                        Comparison.Reading::unlessErased)
+                .since(TITLE, "grounds")
+                .alwaysEntered();
+    }
+
+    /** The annulments in an initiative, the newest first. An empty type stands for all types. */
+    public PageOf<Annulment> page(UUID initiative, String type, @Nullable String after, int limit) {
+        Cursor cursor = Cursor.parse(after, 2);
+        List<Annulment> rows = jdbc.sql(
+                        """
+                        SELECT *, record AS id FROM annulment
+                        WHERE initiative = :initiative AND :type IN ('', type)
+                          AND (:id::uuid IS NULL OR (at, record) < (:at::timestamptz, :id::uuid))
+                        ORDER BY at DESC, record DESC LIMIT :rows
+                        """)
+                .param("initiative", initiative)
+                .param("type", type)
+                .param("at", cursor == null ? null : Timestamp.from(cursor.instant(0)))
+                .param("id", cursor == null ? null : cursor.id(1))
+                .param("rows", limit + 1)
+                .query(ROW)
+                .list();
+        return PageOf.cut(rows, limit, it -> Cursor.of(it.at(), it.id()));
+    }
+
     public Optional<Annulment> find(String type, UUID id) {
         return jdbc.sql("SELECT *, record AS id FROM annulment WHERE record = ? AND type = ?")
                 .params(id, type)
@@ -99,11 +145,12 @@ public class Annulments {
         Instant now = clock.instant();
         jdbc.sql(
                         """
-                        INSERT INTO annulment (type, record, initiative, grounds, replaced_by, person, at)
-                        VALUES (?, ?, ?, ?, ?, ?, ?)
+                        INSERT INTO annulment (type, record, initiative, title, grounds, replaced_by, person, at)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .params(type, id)
                 .param(entry.stream().initiative().orElse(null))
+                .param(entry.data().get(TITLE))
                 .param(grounds)
                 .param(replacedBy)
                 .params(currentActor.person(), Timestamp.from(now))

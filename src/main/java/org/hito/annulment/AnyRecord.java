@@ -2,6 +2,7 @@ package org.hito.annulment;
 
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.audit.ChangeLog;
 
 /** A record of any annullable type. */
 public final class AnyRecord {
@@ -48,6 +49,23 @@ public final class AnyRecord {
 
     public String page() {
         return apply(Annullable::page);
+    }
+
+    public String list() {
+        return apply(Annullable::list);
+    }
+
+    /** The page of every record, with its values and its corrections. */
+    public String path() {
+        return "/records/" + type() + "/" + id;
+    }
+
+    public Optional<ChangeLog> changes() {
+        return apply(AnyRecord::changesOf);
+    }
+
+    private static <R> Optional<ChangeLog> changesOf(Annullable<R> type, R record) {
+        return Optional.ofNullable(type.changes(record));
     }
 
     public boolean correctable() {

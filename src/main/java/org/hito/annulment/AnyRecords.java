@@ -2,9 +2,11 @@ package org.hito.annulment;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -33,6 +35,15 @@ public class AnyRecords implements SubjectLoader<AnyRecord> {
     @Override
     public AnyRecord find(Target target) {
         return load(type(target), target.id(NOT_FOUND), false);
+    }
+
+    /** Empty if the record does not exist or the current user may not see it. */
+    public Optional<AnyRecord> find(String type, UUID id) {
+        try {
+            return Optional.of(find(Target.of(id).with("type", type)));
+        } catch (NotFound | NotAllowed hidden) {
+            return Optional.empty();
+        }
     }
 
     @Override

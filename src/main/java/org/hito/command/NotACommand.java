@@ -30,6 +30,8 @@ public @interface NotACommand {
         READ_ONLY,
         /** Receives a file, or continues an import. */
         UPLOAD,
+        /** Runs one command for each selected record. The API calls that command once for each. */
+        BULK,
         /** Works on a process task, whose form and permission come from the model. */
         TASK,
         /** Is authorised by the secret in a link instead of a user's permission. */

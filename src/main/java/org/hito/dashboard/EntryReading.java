@@ -22,6 +22,7 @@ import org.hito.audit.HistoryEntry;
 import org.hito.document.DocumentView;
 import org.hito.document.ReadDocument;
 import org.hito.form.FormDocument;
+import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
 import org.hito.form.FormValues;
 import org.hito.workflow.engine.DeployedForms;
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What was entered, ready to be read: forms by the schema that they were filled in with, other data as pairs. */
 @Component
@@ -134,6 +136,11 @@ public class EntryReading {
         DeployedForm form = forms.in(entry.deployment(), entry.form());
         return chosen(FormValues.of(
                 form.schema().localised(texts.of(form, locale)), entry.data(), this::document, messages, locale));
+    }
+
+    /** Stored values, with the labels of their form. */
+    public List<FormValue> values(FormSchema schema, ObjectNode data) {
+        return FormValues.of(schema, data, this::document, messages, LocaleContextHolder.getLocale());
     }
 
     /** The form keeps no words for choices that it was given with its task. */

@@ -21,6 +21,7 @@
             "organisation",
             "organisation :: *",
             "platform",
+            "register",
             "workflow",
             "workflow :: *"
         })

@@ -4,6 +4,7 @@
  */
 @ApplicationModule(
         allowedDependencies = {
+            "annulment",
             "audit",
             "audit :: *",
             "command",
@@ -22,6 +23,7 @@
             "platform",
             "project",
             "project :: *",
+            "register",
             "results",
             "results :: *",
             "workflow",

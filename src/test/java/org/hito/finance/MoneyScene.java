@@ -13,6 +13,8 @@ import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.KnownFirm;
 import org.hito.platform.CommunityCalendar;
 import org.hito.project.register.Budget;
 import org.hito.project.register.ExpectedResult;
@@ -241,5 +243,20 @@ public final class MoneyScene {
             data.put((String) changes[i], changes[i + 1]);
         }
         return data;
+    }
+
+    /** A firm that takes part in the initiative. Returns its id. */
+    public String firm(String name) {
+        ActorRegister register = beans.getBean(ActorRegister.class);
+        String unique = name + " " + UUID.randomUUID();
+        scene.inTransaction(() -> {
+            register.tell(stage.initiative(), List.of(KnownFirm.named(unique)));
+            return unique;
+        });
+        return register.meant(stage.initiative(), unique).orElseThrow().toString();
+    }
+
+    public <T> T bean(Class<T> type) {
+        return beans.getBean(type);
     }
 }

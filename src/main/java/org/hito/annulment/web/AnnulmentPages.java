@@ -54,8 +54,9 @@ class AnnulmentPages {
             RedirectAttributes flash) {
         Target target = Target.of(request);
         try {
+            String list = records.find(target).list();
             commands.run(AnnulRecord.class, target, SentGrounds.of(grounds));
-            return new Redirect(records.find(target).page(), Map.of())
+            return new Redirect(list, Map.of())
                     .notice("annul.done")
                     .send(flash);
         } catch (FormInvalid invalid) {

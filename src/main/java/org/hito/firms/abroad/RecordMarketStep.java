@@ -113,7 +113,7 @@ public class RecordMarketStep implements FormCommand<Initiative, MarketStep> {
     }
 
     /** Countries in the order of the reader's language, without the own one. */
-    private static List<FormOption> markets() {
+    static List<FormOption> markets() {
         Locale reader = LocaleContextHolder.getLocale();
         return Stream.of(Locale.getISOCountries())
                 .filter(it -> !it.equals("CO"))

@@ -5,6 +5,7 @@ import static org.hito.audit.Comparison.UNTOLD;
 import static org.hito.audit.record.ReadRule.TEAM;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
@@ -17,6 +18,11 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Survivors;
 import org.hito.audit.record.TrailedRows;
+import org.hito.initiative.TeamAccess;
+import org.hito.register.Register;
+import org.hito.register.Registers;
+import org.hito.workflow.task.FormPrefill;
+import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -57,6 +63,7 @@ class NeedRecords implements RecordDeclaration {
                         "business.need-recorded",
                         "business.need-told",
                         "business.outcome-told")
+                .amendable(NEED, "business.need-corrected", "business.need-annulled")
                 .ownedBy("initiative")
                 .referencesOrganisation("organisation")
                 .page("/needs/{id}")
@@ -68,6 +75,19 @@ class NeedRecords implements RecordDeclaration {
                         "SELECT '/actors/' || organisation FROM business_need WHERE id = :id AND organisation IS NOT NULL",
                         "organisation"))
                 .comparedBy(this::comparisons));
+    }
+
+    @Bean
+    static Register needRegister(Registers registers, TeamAccess team, RecordNeed recording) {
+        return registers
+                .of(NEED)
+                .titledBy("it.what")
+                .shownOn("/needs/{it.id}")
+                .listedOn("/initiatives/{it.initiative}/needs")
+                .writableBy(row -> team.permission(row.initiative()))
+                .form(RecordNeed.FORM, "firm=organisation", "what", "area", "source", "saidOn")
+                .prefilledBy(row -> new FormPrefill(null, Map.of("firms", recording.firms(row.initiative()))))
+                .parts("business_answer", "business_outcome");
     }
 
     private List<Comparison> comparisons() {

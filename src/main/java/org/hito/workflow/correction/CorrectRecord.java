@@ -2,10 +2,12 @@ package org.hito.workflow.correction;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.annulment.Annullable;
 import org.hito.annulment.AnyRecord;
 import org.hito.annulment.AnyRecords;
+import org.hito.audit.ChangeLog;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.command.InputCheck;
@@ -43,7 +45,7 @@ public class CorrectRecord
     public record CorrectedRecord(String type, UUID id, String path) {}
 
     /** A record's form as the page shows it, with the field for the reasons. */
-    public record CorrectionForm(TaskForms.Handed form, UUID initiative) {}
+    public record CorrectionForm(TaskForms.Handed form, @Nullable UUID initiative) {}
 
     private record Stored<R>(Correctable<R> type, R record) {
 
@@ -51,6 +53,7 @@ public class CorrectRecord
             return new Stored<>((Correctable<R>) type, record);
         }
 
+        @Nullable
         UUID initiative() {
             return type.initiative(record);
         }
@@ -98,6 +101,16 @@ public class CorrectRecord
         permission(subject).require();
         Stored<?> stored = subject.apply(Stored::of);
         return new CorrectionForm(askingGrounds(stored.form()), stored.initiative());
+    }
+
+    /** The record's form with its stored values, for any reader of the record. Empty if it cannot be corrected. */
+    public Optional<TaskForms.Handed> stored(AnyRecord subject) {
+        return subject.correctable() ? Optional.of(subject.apply(Stored::of).form()) : Optional.empty();
+    }
+
+    @Override
+    public @Nullable ChangeLog changes(AnyRecord subject) {
+        return subject.changes().orElse(null);
     }
 
     /** Converts what the page has sent. A field that it left empty is cleared. */

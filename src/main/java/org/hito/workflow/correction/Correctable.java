@@ -5,6 +5,7 @@ import java.util.UUID;
 import org.hito.annulment.Annullable;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.TaskForms;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A type of record that can also be corrected, in the form with which it was entered. A bean of this type gets the page and the API
@@ -16,6 +17,7 @@ public interface Correctable<R> extends Annullable<R> {
     TaskForms.Handed form(R record);
 
     /** The initiative that owns the files in the form. */
+    @Nullable
     UUID initiative(R record);
 
     /** Validates the input and stores it. Returns the id of the corrected record, which is a new one if the old one is annulled. */

@@ -46,7 +46,7 @@ public class FormCommands {
     }
 
     /** The answers to a form that another kind of command has prepared. */
-    public FormInput input(TaskForms.Handed form, ObjectNode answers, UUID initiative) {
+    public FormInput input(TaskForms.Handed form, ObjectNode answers, @Nullable UUID initiative) {
         return new FormInput(submission, form, answers, initiative, Permission::granted);
     }
 

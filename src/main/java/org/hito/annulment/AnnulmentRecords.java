@@ -1,0 +1,29 @@
+package org.hito.annulment;
+
+import java.util.List;
+import org.hito.audit.record.Amendments;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.TrailedRows;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Compares the annulments of all types whose annulled rows are deleted. */
+@Component
+class AnnulmentRecords implements RecordDeclaration {
+
+    private final ObjectProvider<Amendments> amendments;
+    private final TrailedRows rows;
+
+    AnnulmentRecords(ObjectProvider<Amendments> amendments, TrailedRows rows) {
+        this.amendments = amendments;
+        this.rows = rows;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(RecordType.withoutTable("annulment").comparedBy(() -> amendments.getObject().all().stream()
+                .map(it -> Annulments.comparison(rows, it.records()))
+                .toList()));
+    }
+}

@@ -1,0 +1,67 @@
+package org.hito.dashboard;
+
+import java.util.List;
+import org.hito.annulment.AnyRecord;
+import org.hito.annulment.AnyRecords;
+import org.hito.audit.ChangeLog;
+import org.hito.audit.History;
+import org.hito.audit.HistoryEntry;
+import org.hito.form.FormValue;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.initiative.TeamAccess;
+import org.hito.workflow.correction.CorrectRecord;
+import org.springframework.stereotype.Component;
+
+/** Reads any record that can be annulled: its values, its annulment and its corrections. */
+@Component
+public class RecordDetails {
+
+    /** An audit entry about the record, with the values that it changed or annulled. */
+    public record Change(InitiativeHistory.Told told, List<EntryReading.Line> lines) {}
+
+    private static final int MAX_CHANGES = 100;
+
+    private final AnyRecords records;
+    private final CorrectRecord correction;
+    private final History history;
+    private final InitiativeHistory sentences;
+    private final EntryReading reading;
+    private final TeamAccess team;
+    private final People people;
+
+    RecordDetails(AnyRecords records, CorrectRecord correction, History history, InitiativeHistory sentences, EntryReading reading, TeamAccess team, People people) {
+        this.records = records;
+        this.correction = correction;
+        this.history = history;
+        this.sentences = sentences;
+        this.reading = reading;
+        this.team = team;
+        this.people = people;
+    }
+
+    /** Empty if the record has no form. Not for an annulled record. */
+    public List<FormValue> values(AnyRecord record) {
+        return correction.stored(record).map(it -> reading.values(it.schema(), it.initial())).orElse(List.of());
+    }
+
+    /** The newest first. Only the team, auditors and those who may correct the record read them. */
+    public List<Change> changes(AnyRecord record) {
+        List<HistoryEntry> entries = record.changes()
+                .filter(log -> readsChanges(record, log))
+                .map(log -> history.of(log, MAX_CHANGES))
+                .orElse(List.of());
+        return sentences.told(entries).stream().map(it -> new Change(it, lines(it.entry()))).toList();
+    }
+
+    private boolean readsChanges(AnyRecord record, ChangeLog log) {
+        return log.stream().initiative().map(team::readsConfidential).orElseGet(() ->
+                people.current().has(Role.AUDITOR) || records.permission(record).isGranted());
+    }
+
+    private List<EntryReading.Line> lines(HistoryEntry entry) {
+        List<EntryReading.Line> lines = reading.lines(entry).stream().filter(it -> !it.technical()).toList();
+        boolean corrected = lines.stream().anyMatch(it -> it.before() != null);
+        return lines.stream().filter(it -> !corrected || it.before() != null || it.key().equals("grounds")).toList();
+    }
+}

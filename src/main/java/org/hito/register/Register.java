@@ -1,0 +1,247 @@
+package org.hito.register;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.hito.audit.ChangeLog;
+import org.hito.audit.record.Searchable;
+import org.hito.workflow.task.Answers;
+import org.hito.form.FieldError;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.correction.Correctable;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.support.JdbcUtils;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Declares how one kind of plain record is corrected and annulled. A bean of this class gets the pages and routes below
+ * {@code /records/<name>}. The guide is {@code src/docs/add-a-record-type.md}.
+ *
+ * <p>A correction updates the row. An annulment deletes it, so no query can count it; as-of views and the audit log keep its values.
+ * SQL refers to the row as {@code it}, and paths have its columns in braces: {@code /needs/{it.id}}.
+ */
+public final class Register implements Correctable<StoredRow> {
+
+    /** Finds errors across the fields of a form. */
+    public interface Rules {
+
+        List<FieldError> check(StoredRow stored, Answers answers);
+    }
+
+    private final String name;
+    private final Supplier<RowChanges> changes;
+    private final RowForm fields = new RowForm();
+    private String owner = "it.initiative";
+    private String title = "''";
+    private String page;
+    private @Nullable String list;
+    private @Nullable Predicate<StoredRow> readers;
+    private Function<StoredRow, Permission> writers = row -> Permission.granted().unless(true, () -> new NotAllowed("problem.record-not-correctable"));
+    private @Nullable String formId;
+    private Function<StoredRow, FormPrefill> prefill = row -> FormPrefill.NONE;
+    private Rules rules = (stored, answers) -> List.of();
+    private Consumer<StoredRow> lock = row -> {};
+    private BiConsumer<StoredRow, ObjectNode> beforeSave = (row, columns) -> {};
+    private Consumer<StoredRow> beforeAnnul = row -> {};
+    private Consumer<StoredRow> afterChange = row -> {};
+    private Set<String> parts = Set.of();
+
+    Register(String name, Supplier<RowChanges> changes) {
+        this.name = name;
+        this.changes = changes;
+        this.page = "/records/" + name + "/{it.id}";
+    }
+
+    // The declaration. Each method changes it and returns it.
+
+    /** SQL for the initiative, if it is not {@code it.initiative}. Write {@code NULL} for a record without one. */
+    public Register ownedBy(String sql) {
+        owner = sql;
+        return this;
+    }
+
+    /** SQL for the record's name. It is logged, so it must not be the name of a person. */
+    public Register titledBy(String sql) {
+        title = sql;
+        return this;
+    }
+
+    /** The record's own page. The default is the page that every record has below {@code /records}. */
+    public Register shownOn(String path) {
+        page = path;
+        return this;
+    }
+
+    public Register listedOn(String path) {
+        list = path;
+        return this;
+    }
+
+    /** Replaces the read rule of the record type. */
+    public Register readableBy(Predicate<StoredRow> condition) {
+        readers = condition;
+        return this;
+    }
+
+    /** Who may correct and annul. Without this, nobody may. */
+    public Register writableBy(Function<StoredRow, Permission> permission) {
+        writers = permission;
+        return this;
+    }
+
+    /**
+     * The form in which the record is corrected, usually the one in which it was entered. Without one, it can only be annulled.
+     *
+     * @param keys the fields that can be corrected. The column of {@code saidOn} is {@code said_on}; write {@code firm=organisation}
+     *     for another one
+     */
+    public Register form(String id, String... keys) {
+        formId = id;
+        for (String key : keys) {
+            String[] names = key.split("=", 2);
+            fields.map(names[0], names.length == 2 ? names[1] : JdbcUtils.convertPropertyNameToUnderscoreName(key));
+        }
+        return this;
+    }
+
+    /** The options and the currency of the form. Any reader of the record may cause this call. */
+    public Register prefilledBy(Function<StoredRow, FormPrefill> options) {
+        prefill = options;
+        return this;
+    }
+
+    public Register checkedBy(Rules across) {
+        rules = across;
+        return this;
+    }
+
+    /** Takes a wider lock before the row's own, for rules that concern several rows. */
+    public Register lockedBy(Consumer<StoredRow> wider) {
+        lock = wider;
+        return this;
+    }
+
+    /** Receives the stored row and the new values by column. It may change these, or throw. */
+    public Register beforeSave(BiConsumer<StoredRow, ObjectNode> hook) {
+        beforeSave = hook;
+        return this;
+    }
+
+    /** May throw, or end what runs for the record, such as a process. */
+    public Register beforeAnnul(Consumer<StoredRow> hook) {
+        beforeAnnul = hook;
+        return this;
+    }
+
+    /** Receives the row as it was, after a correction or an annulment. */
+    public Register afterChange(Consumer<StoredRow> hook) {
+        afterChange = hook;
+        return this;
+    }
+
+    /** Tables whose rows are annulled with the record. A row in any other table that refers to it prevents the annulment. */
+    public Register parts(String... tables) {
+        parts = Set.of(tables);
+        return this;
+    }
+
+    // What was declared
+
+    @Override
+    public String type() {
+        return name;
+    }
+
+    @Override
+    public StoredRow find(UUID id) {
+        return changes.get().readable(name, described(), id, readers);
+    }
+
+    @Override
+    public StoredRow lock(UUID id) {
+        StoredRow row = find(id);
+        if (!row.annulled()) {
+            lock.accept(row);
+            changes.get().lock(name, id);
+        }
+        return find(id);
+    }
+
+    @Override
+    public String title(StoredRow row) {
+        return row.title();
+    }
+
+    @Override
+    public String page(StoredRow row) {
+        return row.page();
+    }
+
+    @Override
+    public String list(StoredRow row) {
+        return row.list();
+    }
+
+    @Override
+    public @Nullable String pagePattern() {
+        return page.endsWith("/{it.id}") ? page.replace("{it.id}", "{id}") : null;
+    }
+
+    @Override
+    public @Nullable UUID initiative(StoredRow row) {
+        return row.owner();
+    }
+
+    @Override
+    public Permission permission(StoredRow row) {
+        return row.annulled() ? Permission.granted().unless(true, () -> StateMoved.slip("problem.record-annulled")) : writers.apply(row);
+    }
+
+    @Override
+    public ChangeLog changes(StoredRow row) {
+        return changes.get().log(name, row);
+    }
+
+    @Override
+    public boolean correctable() {
+        return formId != null;
+    }
+
+    @Override
+    public TaskForms.Handed form(StoredRow row) {
+        return changes.get().form(Objects.requireNonNull(formId), fields, prefill.apply(row), row);
+    }
+
+    @Override
+    public UUID correct(StoredRow row, FormInput input, String grounds) {
+        ObjectNode answers = input.validate(ObjectNode.class, it -> rules.check(row, it));
+        ObjectNode columns = fields.columns(input.form().schema(), answers);
+        beforeSave.accept(row, columns);
+        changes.get().correct(name, described(), row, columns, grounds, input.evidence());
+        afterChange.accept(row);
+        return row.id();
+    }
+
+    @Override
+    public void annul(StoredRow row, String grounds) {
+        beforeAnnul.accept(row);
+        changes.get().annul(name, parts, row, grounds);
+        afterChange.accept(row);
+    }
+
+    private String described() {
+        return "CAST(%s AS uuid), CAST(%s AS text), %s, %s"
+                .formatted(owner, title, Searchable.link(page), Searchable.link(list == null ? page : list));
+    }
+}

@@ -1,0 +1,146 @@
+package org.hito.register;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import org.hito.annulment.Annulment;
+import org.hito.annulment.Annulments;
+import org.hito.audit.Amendable;
+import org.hito.audit.ChangeLog;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.audit.record.Amendments;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordLookup;
+import org.hito.audit.record.RecordType;
+import org.hito.form.FormField;
+import org.hito.form.FormSchema;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.initiative.RecordAccess;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.NotFound;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Loads, corrects and annuls the rows of all registers, and writes their audit entries. */
+@Component
+class RowChanges {
+
+    private static final int MAX_TITLE = 120;
+
+    private final RowStore store;
+    private final RowRemoval removal;
+    private final Amendments amendments;
+    private final Annulments annulments;
+    private final RecordAccess access;
+    private final RecordLookup lookup;
+    private final TeamAccess team;
+    private final People people;
+    private final TaskForms forms;
+    private final Trail trail;
+
+    RowChanges(RowStore store, RowRemoval removal, Amendments amendments, Annulments annulments, RecordAccess access, RecordLookup lookup, TeamAccess team, People people, TaskForms forms, Trail trail) {
+        this.store = store;
+        this.removal = removal;
+        this.amendments = amendments;
+        this.annulments = annulments;
+        this.access = access;
+        this.lookup = lookup;
+        this.team = team;
+        this.people = people;
+        this.forms = forms;
+        this.trail = trail;
+    }
+
+    /**
+     * Throws {@link NotFound} unless the current user may read the record.
+     *
+     * @param readers null for the read rule of the record type
+     */
+    StoredRow readable(String name, String described, UUID id, @Nullable Predicate<StoredRow> readers) {
+        Amendments.Declared declared = amendments.get(name);
+        Optional<StoredRow> stored = store.find(declared.records().table(), described, id);
+        Optional<StoredRow> found = stored.isPresent()
+                ? stored.filter(readers == null ? it -> mayRead(declared.type(), it.owner()) : readers)
+                : annulments.find(name, id).filter(this::mayRead).map(RowChanges::annulled);
+        return found.orElseThrow(() -> new NotFound("problem.not-found"));
+    }
+
+    private boolean mayRead(RecordType<?> type, @Nullable UUID initiative) {
+        return initiative == null
+                ? type.readRule() == ReadRule.READERS || people.current().has(Role.AUDITOR)
+                : access.mayRead(type, initiative);
+    }
+
+    private boolean mayRead(Annulment annulment) {
+        UUID initiative = annulment.initiative();
+        return initiative == null
+                ? people.current().has(Role.AUDITOR) || people.current().id().equals(annulment.person())
+                : team.readsConfidential(initiative);
+    }
+
+    private static StoredRow annulled(Annulment it) {
+        String page = "/records/" + it.type() + "/" + it.id();
+        String list = it.initiative() == null ? "/" : "/initiatives/" + it.initiative() + "/annulled";
+        return new StoredRow(it.id(), it.initiative(), String.valueOf(it.title()), page, list, JsonNodeFactory.instance.objectNode());
+    }
+
+    void lock(String name, UUID id) {
+        store.lock(amendments.get(name).records().table(), id);
+    }
+
+    ChangeLog log(String name, StoredRow row) {
+        Amendable records = amendments.get(name).records();
+        return ChangeLog.of(row.stream(), records.corrected(), records.annulled()).about(row.id());
+    }
+
+    TaskForms.Handed form(String id, RowForm fields, FormPrefill options, StoredRow row) {
+        ObjectNode stored = fields.answers(row);
+        FormPrefill prefill = new FormPrefill(null, options.options(), options.currency(), options.hidden(), options.help());
+        TaskForms.Handed blank = forms.blank(id, prefill, row.id());
+        FormSchema schema = fields.restrict(
+                blank.schema(), stored, it -> Optional.ofNullable(lookup.titles(List.of(it)).get(it)));
+        stored.retain(FormField.flatten(schema.fields()).stream().map(FormField::key).toList());
+        return new TaskForms.Handed(blank.form(), schema, stored, stored.deepCopy(), blank.topic(), Map.of());
+    }
+
+    /** @param evidence the SHA-256 of each file in the form */
+    void correct(String name, String described, StoredRow row, ObjectNode columns, String grounds, Map<String, String> evidence) {
+        Amendments.Declared declared = amendments.get(name);
+        String table = declared.records().table();
+        Amendments.Snapshot before = amendments.snapshot(declared, row.stream(), row.id());
+        if (!store.update(table, row.id(), columns)) {
+            throw StateMoved.slip("problem.record-unchanged");
+        }
+        Amendments.Snapshot after = amendments.snapshot(declared, row.stream(), row.id());
+        String title = title(store.find(table, described, row.id()).orElseThrow());
+        TrailEntry entry = amendments.correction(declared, row.stream(), row.id(), before, after)
+                .with("grounds", grounds)
+                .evidence(evidence);
+        trail.record(title.equals(title(row)) ? entry.with(Annulments.TITLE, title) : entry.changed(Annulments.TITLE, title(row), title));
+    }
+
+    void annul(String name, Set<String> parts, StoredRow row, String grounds) {
+        Amendments.Declared declared = amendments.get(name);
+        Amendments.Snapshot before = amendments.snapshot(declared, row.stream(), row.id());
+        removal.remove(declared.records().table(), parts, row);
+        TrailEntry entry = amendments.annulment(declared, row.stream(), row.id(), before);
+        annulments.add(name, row.id(), grounds, null, entry.with(Annulments.TITLE, title(row)));
+    }
+
+    /** A long text is cut between words, so that the erasure of a name still finds it whole. */
+    private static String title(StoredRow row) {
+        String title = row.title();
+        int end = title.indexOf(' ', MAX_TITLE);
+        return end < 0 ? title : title.substring(0, end) + " …";
+    }
+}

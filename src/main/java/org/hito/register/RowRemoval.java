@@ -1,0 +1,126 @@
+package org.hito.register;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.annulment.AnyRecord;
+import org.hito.annulment.AnyRecords;
+import org.hito.annulment.DependentRecords;
+import org.hito.annulment.DependentRecords.Dependent;
+import org.hito.audit.record.Amendments;
+import org.hito.audit.record.Aspect;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.RecordTypes;
+import org.hito.platform.Ids;
+import org.hito.platform.Rows;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.context.support.DefaultMessageSourceResolvable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Deletes a row with its parts, unless another record refers to one of them. It follows the foreign keys of the database. */
+@Component
+class RowRemoval {
+
+    /** A foreign key, seen from the table that it refers to. */
+    record ForeignKey(String child, String childColumns, String parentColumns) {}
+
+    /** Rows of a table, by an SQL condition on {@code :id}. */
+    private record Selection(String table, String condition) {}
+
+    private final JdbcClient jdbc;
+    private final RecordTypes types;
+    private final AnyRecords records;
+    private final Amendments amendments;
+    private final MessageSource messages;
+
+    RowRemoval(
+            JdbcClient jdbc,
+            RecordTypes types,
+            AnyRecords records,
+            Amendments amendments,
+            MessageSource messages) {
+        this.jdbc = jdbc;
+        this.types = types;
+        this.records = records;
+        this.amendments = amendments;
+        this.messages = messages;
+    }
+
+    /** Throws {@link DependentRecords} if rows outside the parts refer to the record. */
+    void remove(String table, Set<String> parts, StoredRow row) {
+        List<Selection> own = new ArrayList<>();
+        List<Selection> others = new ArrayList<>();
+        collect(new Selection(table, "id = :id"), parts, own, others);
+        types.all(Aspect.Reference.class).forEach(it -> others.add(new Selection(it.table(), it.column() + " = :id AND " + it.condition())));
+        List<Dependent> dependents = others.stream().flatMap(it -> dependents(it, row).stream()).distinct().toList();
+        if (!dependents.isEmpty()) {
+            throw new DependentRecords("problem.record-in-use", dependents);
+        }
+        own.forEach(it -> jdbc.sql("DELETE FROM %s WHERE %s".formatted(it.table, it.condition)).param("id", row.id()).update());
+    }
+
+    /** Parts come before the rows that they refer to. */
+    private void collect(Selection rows, Set<String> parts, List<Selection> own, List<Selection> others) {
+        Set<String> remaining = parts.stream().filter(it -> !it.equals(rows.table)).collect(Collectors.toSet());
+        for (ForeignKey key : keysTo(rows.table)) {
+            Selection children = new Selection(
+                    key.child, "(%s) IN (SELECT %s FROM %s WHERE %s)".formatted(key.childColumns, key.parentColumns, rows.table, rows.condition));
+            if (remaining.contains(key.child)) {
+                collect(children, remaining, own, others);
+            } else if (!parts.contains(key.child)) {
+                others.add(children);
+            }
+        }
+        own.add(rows);
+    }
+
+    private List<ForeignKey> keysTo(String table) {
+        return jdbc.sql(
+                        """
+                        SELECT c.conrelid::regclass::text AS child,
+                          (SELECT string_agg(attname, ', ' ORDER BY array_position(c.conkey, attnum)) FROM pg_attribute
+                           WHERE attrelid = c.conrelid AND attnum = ANY (c.conkey)) AS child_columns,
+                          (SELECT string_agg(attname, ', ' ORDER BY array_position(c.confkey, attnum)) FROM pg_attribute
+                           WHERE attrelid = c.confrelid AND attnum = ANY (c.confkey)) AS parent_columns
+                        FROM pg_constraint c WHERE c.contype = 'f' AND c.confrelid = CAST(? AS regclass) ORDER BY 1, 2
+                        """)
+                .param(table)
+                .query(Rows.of(ForeignKey.class))
+                .list();
+    }
+
+    private List<Dependent> dependents(Selection rows, StoredRow row) {
+        String sql = "SELECT coalesce(to_jsonb(it) ->> 'id', '') FROM %s it WHERE %s LIMIT %d"
+                .formatted(rows.table, rows.condition, DependentRecords.MAX_LISTED);
+        return jdbc.sql(sql).param("id", row.id()).query(String.class).list().stream()
+                .map(id -> dependent(rows.table, Ids.find(String.valueOf(id)).orElse(row.id()), row))
+                .toList();
+    }
+
+    /** A record that can be annulled is named, if the user may read it. Of others, only the kind is given. */
+    private Dependent dependent(String table, UUID id, StoredRow row) {
+        Optional<AnyRecord> readable = amendments.all().stream()
+                .filter(it -> it.records().table().equals(table))
+                .findFirst()
+                .flatMap(it -> records.find(it.records().name(), id));
+        if (readable.isPresent()) {
+            AnyRecord record = readable.get();
+            return new Dependent(record.type(), id, label("record-type." + record.type()) + ": " + record.title(), record.path());
+        }
+        String kind = types.all().stream()
+                .filter(it -> it.all(Aspect.Table.class).contains(new Aspect.Table(table)))
+                .map(RecordType::name)
+                .findFirst()
+                .orElse("other");
+        return new Dependent(kind, row.id(), label("record-type." + kind, "audit.record." + kind, "record-type.other"), row.page());
+    }
+
+    private String label(String... keys) {
+        return messages.getMessage(new DefaultMessageSourceResolvable(keys), LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,22 @@
+/** Stores, corrects and annuls plain records. A module declares each kind with a {@code Register} bean. */
+@ApplicationModule(
+        allowedDependencies = {
+            "annulment",
+            "audit",
+            "audit :: *",
+            "command",
+            "document",
+            "form",
+            "identity",
+            "initiative",
+            "platform",
+            "workflow :: *"
+        })
+@ApiTag(ApiSubject.CORRECTIONS)
+@NullMarked
+package org.hito.register;
+
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,143 @@
+package org.hito.annulment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import com.jayway.jsonpath.JsonPath;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.hito.audit.RecordCheck;
+import org.hito.audit.record.LiveTables;
+import org.hito.creation.phase.CreationScene;
+import org.hito.finance.MoneyScene;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.Community;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
+import org.springframework.core.type.filter.AssignableTypeFilter;
+import org.springframework.test.web.servlet.MockMvc;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Enters, corrects and annuls a record of every type, and finds everything as it was before. */
+@HitoTest
+class EveryRecordTypeTest {
+
+    private static final String GROUNDS = "Error de digitación.";
+
+    @Autowired
+    ApplicationContext beans;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    Community community;
+
+    @Autowired
+    CreationScene creation;
+
+    @Autowired
+    Clock clock;
+
+    @Autowired
+    RecordCheck check;
+
+    @Autowired
+    LiveTables tables;
+
+    static Stream<Named<RecordSample>> samples() throws ClassNotFoundException {
+        ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
+        scanner.addIncludeFilter(new AssignableTypeFilter(RecordSample.class));
+        List<RecordSample> samples = new ArrayList<>();
+        for (BeanDefinition found : scanner.findCandidateComponents("org.hito")) {
+            samples.add((RecordSample) BeanUtils.instantiateClass(Class.forName(found.getBeanClassName())));
+        }
+        return samples.stream()
+                .filter(it -> it.type().matches(System.getProperty("record.type", ".*")))
+                .sorted(Comparator.comparing(RecordSample::type))
+                .map(it -> Named.of(it.type(), it));
+    }
+
+    @ParameterizedTest
+    @MethodSource("samples")
+    void aMistakeLeavesNoTraceButItsHistory(RecordSample sample) {
+        MoneyScene scene = new MoneyScene(beans);
+        UUID director = scene.stage.director();
+        UUID auditor = community.person("auditor", "AUDITOR");
+        UUID stranger = creation.registered().director();
+        RecordSample.Mistake mistake = sample.prepare(scene);
+        Map<String, String> before = figures(scene, sample, mistake, auditor);
+
+        String entered = mistake.enter().get();
+        Instant then = clock.instant();
+        String id = mistake.correction().isEmpty() ? entered : correct(scene, sample.type(), entered, mistake);
+        String path = "/records/" + sample.type() + "/" + id;
+        assertThat(read(director, path)).contains(path + "/annul");
+        read(auditor, path);
+        send(sample.strangerStatus(), stranger, path + "/annul", Map.of("grounds", GROUNDS));
+        send(422, director, path + "/annul", Map.of("grounds", " "));
+        send(200, director, path + "/annul", Map.of("grounds", GROUNDS));
+        send(409, director, path + "/annul", Map.of("grounds", GROUNDS));
+
+        assertThat(figures(scene, sample, mistake, auditor)).containsExactlyEntriesOf(before);
+        assertThat(read(director, path)).contains(GROUNDS).doesNotContain(path + "/annul");
+        assertThat(read(auditor, "/api" + path)).contains(GROUNDS);
+        UnaryOperator<String> page = mistake.page();
+        if (page != null) {
+            assertThat(read(auditor, page.apply(entered) + "?at=" + then)).contains(mistake.wrong());
+        }
+        assertThat(check.findAll()).isEmpty();
+    }
+
+    private String correct(MoneyScene scene, String type, String entered, RecordSample.Mistake mistake) {
+        UUID director = scene.stage.director();
+        String path = "/records/" + type + "/" + entered + "/correct";
+        assertThat(read(director, path)).contains("correctionGrounds");
+        String answer = send(200, director, path, Map.of("data", mistake.correction(), "grounds", GROUNDS));
+        String id = JsonPath.read(answer, "$.id");
+        assertThat(read(director, "/records/" + type + "/" + id)).contains(mistake.right());
+        send(409, director, "/records/" + type + "/" + id + "/correct", Map.of("data", mistake.correction(), "grounds", GROUNDS));
+        assertThat(check.findAll()).isEmpty();
+        return id;
+    }
+
+    /** The status, every live table, the search results and what the sample adds. */
+    private Map<String, String> figures(MoneyScene scene, RecordSample sample, RecordSample.Mistake mistake, UUID auditor) {
+        Map<String, String> figures = new LinkedHashMap<>();
+        Stream.concat(Stream.of(scene.path() + "/status"), sample.unchanged(scene).stream())
+                .forEach(it -> figures.put(it, read(scene.stage.director(), it)));
+        tables.all().forEach(table -> figures.put(table.name(), read(auditor, "/api/tables/" + table.name() + ".csv")));
+        for (String words : List.of(mistake.wrong(), mistake.right())) {
+            figures.put(words, Answer.of(mvc, 200, get("/api/search").param("q", words).with(as.person(auditor))));
+        }
+        return figures;
+    }
+
+    private String read(UUID user, String path) {
+        return Answer.of(mvc, 200, get(path).with(path.startsWith("/api/") ? as.person(user) : as.visitor(user)));
+    }
+
+    private String send(int status, UUID user, String path, Map<String, Object> body) {
+        return Answer.of(mvc, status, post("/api" + path).with(as.person(user)), JsonMapper.shared().writeValueAsString(body));
+    }
+}

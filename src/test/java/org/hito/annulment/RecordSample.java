@@ -1,0 +1,44 @@
+package org.hito.annulment;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.hito.finance.MoneyScene;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How {@link EveryRecordTypeTest} enters one type of record by mistake. It finds the implementations on the class path, and needs
+ * one for each type that can be annulled.
+ */
+public interface RecordSample {
+
+    /**
+     * @param enter enters the record through the API, and returns its id
+     * @param correction the fields to correct; empty if the type can only be annulled
+     * @param page the page or API path that shows the record with this id. It must accept {@code ?at=}; null if the past is not kept
+     * @param wrong a text on that page that the correction replaces
+     * @param right the text that replaces it
+     */
+    record Mistake(
+            Supplier<String> enter,
+            Map<String, Object> correction,
+            @Nullable UnaryOperator<String> page,
+            String wrong,
+            String right) {}
+
+    String type();
+
+    /** Enters what the record needs beforehand. */
+    Mistake prepare(MoneyScene scene);
+
+    /** Further API paths whose answer must be the same after the annulment as before the record was entered. */
+    default List<String> unchanged(MoneyScene scene) {
+        return List.of();
+    }
+
+    /** What the director of another initiative gets for an annulment. It is 403 if that person may read the record. */
+    default int strangerStatus() {
+        return 404;
+    }
+}
