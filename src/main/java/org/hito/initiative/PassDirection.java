@@ -65,7 +65,7 @@ public class PassDirection {
             trail.record(entry(id, "initiative.stand-in-named", person, director)
                     .with("until", until.toString())
                     .with("grounds", grounds));
-            return new DirectionPassed(id, before, person, DirectionKind.STAND_IN, until);
+            return new DirectionPassed(id, director, before, person, DirectionKind.STAND_IN, until);
         });
         events.publishEvent(passed);
     }
@@ -83,7 +83,7 @@ public class PassDirection {
             trail.record(entry(id, "initiative.succeeded", person, director)
                     .with("directedBy", person.toString())
                     .with("grounds", grounds));
-            return new DirectionPassed(id, before, person, DirectionKind.SUCCESSOR, null);
+            return new DirectionPassed(id, director, before, person, DirectionKind.SUCCESSOR, null);
         });
         events.publishEvent(passed);
     }
@@ -97,7 +97,8 @@ public class PassDirection {
                             endStandIn(initiative, now);
                             trail.record(entry(id, "initiative.stand-in-over", standIn, initiative.director())
                                     .with("grounds", grounds));
-                            return new DirectionPassed(id, standIn, initiative.director(), null, null);
+                            UUID director = initiative.director();
+                            return new DirectionPassed(id, director, standIn, director, null, null);
                         }))
                 .ifPresent(events::publishEvent);
     }

@@ -19,7 +19,7 @@ import org.hito.platform.web.Moments;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Somebody else directs an initiative: whoever did until now and whoever does are told. */
+/** Notifies the director, the previous stand-in and the person who directs an initiative from now on. */
 @Component
 class DirectionPassedKind implements NoticeKind {
 
@@ -52,12 +52,13 @@ class DirectionPassedKind implements NoticeKind {
     void on(DirectionPassed event) {
         Map<String, String> facts = new HashMap<>(Map.of(
                 "what", event.kind() == null ? "BACK" : event.kind().name(),
-                "from", event.from().toString(),
+                "from", (event.kind() == null ? event.from() : event.director()).toString(),
+                "directing", event.from().toString(),
                 "to", event.to().toString()));
         if (event.until() != null) {
             facts.put("until", event.until().toString());
         }
-        // Nobody is told of their own acts, but this is for both to keep: it is told as an act of the process.
+        // Nobody is told of their own acts, but this is for all to keep: it is told as an act of the process.
         currentActor.as(Actor.PROCESS, () -> {
             outbox.put(this, event.initiative().toString(), facts);
             return event;
@@ -69,12 +70,14 @@ class DirectionPassedKind implements NoticeKind {
         UUID initiative = UUID.fromString(occasion.subject());
         UUID from = UUID.fromString(occasion.fact("from"));
         UUID to = UUID.fromString(occasion.fact("to"));
+        // Mails that an earlier release queued lack this fact.
+        UUID directing = UUID.fromString(occasion.facts().getOrDefault("directing", from.toString()));
         String what = occasion.fact("what");
         // Whoever is followed for good may see the initiative no more.
         String path = what.equals(DirectionKind.SUCCESSOR.name())
                 ? "/initiatives"
                 : "/initiatives/" + initiative + "/direction";
-        return Optional.of(News.of(Set.copyOf(List.of(from, to)), "notification.direction-" + what, path)
+        return Optional.of(News.of(Set.copyOf(List.of(from, directing, to)), "notification.direction-" + what, path)
                 .with("from", name(from))
                 .with("to", name(to))
                 .with(

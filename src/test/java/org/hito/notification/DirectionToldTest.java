@@ -8,8 +8,12 @@ import java.util.UUID;
 import org.hito.assurance.finding.FindingHandedOn;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.identity.People;
+import org.hito.initiative.DirectionKind;
 import org.hito.initiative.PassDirection;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -23,6 +27,9 @@ class DirectionToldTest {
 
     @Autowired
     PassDirection direction;
+
+    @Autowired
+    People people;
 
     @Autowired
     TestDoor door;
@@ -59,6 +66,49 @@ class DirectionToldTest {
                     .satisfies(it -> assertThat(it.plain())
                             .contains("reemplaza a", "12 mar 2190", "/initiatives/" + stage.initiative()));
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SUCCESSOR, false, sucede a", "SUCCESSOR, true, sucede a", "STAND_IN, false, reemplaza a"})
+    void the_director_and_the_stand_in_are_both_notified_of_the_next_change(
+            DirectionKind kind, boolean standInStays, String verb) {
+        Stage stage = creation.registered();
+        UUID standIn = creation.person("reemplazo", "PROFESSIONAL");
+        UUID next = standInStays ? standIn : creation.person("siguiente", "PROFESSIONAL");
+        List<UUID> all = List.of(stage.director(), standIn, next);
+        for (UUID person : all) {
+            jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(person), person);
+        }
+        creation.as(
+                stage.director(),
+                () -> creation.inTransaction(() -> {
+                    direction.standIn(stage.initiative(), standIn, LocalDate.of(2190, 3, 12), "Una licencia");
+                    return true;
+                }));
+        rounds.round();
+
+        creation.as(
+                stage.director(),
+                () -> creation.inTransaction(() -> {
+                    if (kind == DirectionKind.SUCCESSOR) {
+                        direction.succeed(stage.initiative(), next, "Una renuncia");
+                    } else {
+                        direction.standIn(stage.initiative(), next, LocalDate.of(2190, 4, 12), "Otra licencia");
+                    }
+                    return true;
+                }));
+        rounds.round();
+
+        String sentence = name(next) + " " + verb + " " + name(stage.director());
+        for (UUID person : all) {
+            assertThat(door.to(person))
+                    .filteredOn(it -> it.kind().equals("DIRECTION"))
+                    .anySatisfy(it -> assertThat(it.plain()).containsIgnoringWhitespaces(sentence));
+        }
+    }
+
+    private String name(UUID person) {
+        return people.find(person).orElseThrow().displayName();
     }
 
     @Test
