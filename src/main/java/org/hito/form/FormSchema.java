@@ -198,6 +198,15 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
+    /** The same form with only these fields, in this order and without their groups. */
+    public FormSchema only(Collection<String> paths) {
+        ObjectNode copy = json();
+        JsonNode all = copy.path("components");
+        ArrayNode kept = copy.putArray("components");
+        paths.forEach(path -> SchemaEdits.component(all, "", path).ifPresent(kept::add));
+        return new FormSchema(module, copy);
+    }
+
     /** The same form for correcting stored values. It has no introduction, and accepts a stored value that is empty or too long. */
     public FormSchema correcting(ObjectNode stored) {
         ObjectNode copy = json();

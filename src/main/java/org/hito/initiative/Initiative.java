@@ -43,6 +43,7 @@ public class Initiative {
     private @Nullable LocalDate launchedOn;
     private @Nullable Instant closedAt;
     private @Nullable UUID advisoryBody;
+    private @Nullable Exclusion exclusion;
 
     @MappedCollection(idColumn = "initiative", keyColumn = "position")
     private final List<Milestone> milestones;
@@ -71,6 +72,7 @@ public class Initiative {
             @Nullable LocalDate launchedOn,
             @Nullable Instant closedAt,
             @Nullable UUID advisoryBody,
+            @Nullable Exclusion exclusion,
             List<Milestone> milestones,
             @Nullable Integer version) {
         this.id = id;
@@ -92,6 +94,7 @@ public class Initiative {
         this.launchedOn = launchedOn;
         this.closedAt = closedAt;
         this.advisoryBody = advisoryBody;
+        this.exclusion = exclusion;
         this.milestones = new ArrayList<>(milestones);
         this.version = version;
     }
@@ -115,6 +118,7 @@ public class Initiative {
                 data.demo(),
                 at,
                 InitiativeStatus.REGISTERED,
+                null,
                 null,
                 null,
                 null,
@@ -183,7 +187,6 @@ public class Initiative {
 
     /** What it is called and about was registered wrongly. */
     public void describe(String rightName, String activity, String nameOfActivity, String where) {
-        mustNotBe(InitiativeStatus.CLOSED);
         name = rightName;
         economicActivity = activity;
         activityName = nameOfActivity;
@@ -250,6 +253,15 @@ public class Initiative {
         }
     }
 
+    /** The submission was recalled before any vote. It keeps its number, and the next one gets a new number. */
+    public void recall(Phase submitted) {
+        MilestoneStatus now = milestone(submitted).status();
+        if (now != MilestoneStatus.SUBMITTED && now != MilestoneStatus.HELD) {
+            throw new StateMoved("problem.milestone-not-submitted", submitted.milestone());
+        }
+        replace(milestone(submitted).standing(MilestoneStatus.PENDING));
+    }
+
     /** The round on a milestone was adjourned, or taken up again. */
     public void adjourned(Phase submitted, boolean held) {
         replace(milestone(submitted).standing(held ? MilestoneStatus.HELD : MilestoneStatus.SUBMITTED));
@@ -292,6 +304,19 @@ public class Initiative {
     public void withdraw(Instant at) {
         mustNotBe(InitiativeStatus.CLOSED);
         close(at);
+    }
+
+    /** Only a closed initiative can be excluded, so that nothing goes on out of sight. */
+    public void exclude(Exclusion reason) {
+        if (status != InitiativeStatus.CLOSED) {
+            throw new IllegalStateException("Close the initiative before excluding it");
+        }
+        exclusion = reason;
+    }
+
+    /** Why it does not count, or null if it does. */
+    public @Nullable Exclusion exclusion() {
+        return exclusion;
     }
 
     /** Gives a milestone that is not yet approved another planned date; the date before. */

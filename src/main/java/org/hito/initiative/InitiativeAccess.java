@@ -54,11 +54,16 @@ public class InitiativeAccess {
 
     private static final Set<Sight> MORE_THAN_NAME = EnumSet.of(Sight.AUDIT, Sight.TEAM, Sight.BODY, Sight.ADVISER);
 
-    /** The condition that the acting person sees more than the name of {@code initiative i}; {@link #bind} gives it what it asks for. */
-    public static final String SEEN = seen("OFFSET 0");
+    private static final String NOT_ANNULLED = "i.exclusion IS DISTINCT FROM 'ANNULLED'";
 
-    /** The ids of all of them. */
-    public static final String ALL_SEEN = "SELECT i.id FROM initiative i WHERE " + seen("");
+    /** The condition that the current user may read more than the name of {@code initiative i}. {@link #bind} sets its parameters. */
+    public static final String READABLE = seen("OFFSET 0");
+
+    /** The condition for lists and totals: {@link #READABLE}, and not annulled. */
+    public static final String SEEN = "(" + READABLE + " AND " + NOT_ANNULLED + ")";
+
+    /** The ids of all initiatives for which {@link #SEEN} holds. */
+    public static final String ALL_SEEN = "SELECT i.id FROM initiative i WHERE " + seen("") + " AND " + NOT_ANNULLED;
 
     /** Whether there is any initiative of which {@link #SEEN} holds: asked once, so that for whoever has none nothing is gone through. */
     public static final String SEES_ANY =

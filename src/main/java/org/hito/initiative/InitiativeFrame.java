@@ -27,6 +27,7 @@ public record InitiativeFrame(
         String activity,
         String territory,
         boolean demo,
+        @Nullable Exclusion exclusion,
         boolean late,
         @Nullable LocalDate heldUntil,
         @Nullable LocalDate endedOn,

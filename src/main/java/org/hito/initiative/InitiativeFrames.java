@@ -63,6 +63,7 @@ public class InitiativeFrames {
                 initiative.activityName(),
                 initiative.territory(),
                 initiative.demo(),
+                initiative.exclusion(),
                 initiative.late(moments.today()),
                 initiative.heldUntil(),
                 lastDays.of(initiative),

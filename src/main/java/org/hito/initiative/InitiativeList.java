@@ -30,7 +30,7 @@ public class InitiativeList {
     /** Milestones are looked up for the rows that are shown, once these are known. */
     private static final String ROWS =
             """
-            SELECT i.id, i.reference, i.name, lower(i.name) AS sort_name, i.status, i.phase, i.director, i.stand_in, i.stand_in_until, i.demo, i.registered_at,
+            SELECT i.id, i.reference, i.name, lower(i.name) AS sort_name, i.status, i.phase, i.director, i.stand_in, i.stand_in_until, i.demo, i.exclusion, i.registered_at,
               i.held_until, i.whole, m.statuses, m.rounds, m.planned, m.first, m.decided, m.brought_in
             FROM (SELECT i.*, seen.whole FROM initiative i
               CROSS JOIN LATERAL (SELECT coalesce(%1$s, false) AS whole) seen
@@ -58,6 +58,19 @@ public class InitiativeList {
               AND c.phase = i.phase AND c.planned < :today AND c.status NOT IN ('APPROVED', 'APPROVED_WITH_CONDITIONS'))
             """;
 
+    /** Which initiatives a list has, by their {@link Exclusion}. */
+    public enum Selection {
+        LISTED(" AND i.exclusion IS DISTINCT FROM 'ANNULLED'"),
+        REPORTED(" AND i.exclusion IS NULL"),
+        ANNULLED(" AND i.exclusion = 'ANNULLED'");
+
+        private final String condition;
+
+        Selection(String condition) {
+            this.condition = condition;
+        }
+    }
+
     /**
      * What is asked for; nulls and false leave a side open.
      *
@@ -68,13 +81,31 @@ public class InitiativeList {
             @Nullable InitiativeStatus status,
             @Nullable Phase phase,
             @Nullable String text,
-            boolean late,
-            boolean mine) {
+            boolean late, boolean mine, Selection selection) {
 
         public static final Filter ALL = new Filter(null, null, null, false, false);
 
         public Filter {
             text = text == null || text.isBlank() ? null : text.strip();
+        }
+
+        public Filter(
+                @Nullable InitiativeStatus status,
+                @Nullable Phase phase,
+                @Nullable String text,
+                boolean late,
+                boolean mine) {
+            this(status, phase, text, late, mine, Selection.LISTED);
+        }
+
+        /** The same filter without trials. */
+        public Filter forReport() {
+            return new Filter(status, phase, text, late, mine, Selection.REPORTED);
+        }
+
+        /** If {@code annulled} is true, the same filter for annulled initiatives only. */
+        public Filter onlyAnnulled(boolean annulled) {
+            return annulled ? new Filter(status, phase, text, late, mine, Selection.ANNULLED) : this;
         }
     }
 
@@ -100,6 +131,7 @@ public class InitiativeList {
             UUID director,
             @Nullable Leader leader,
             boolean demo,
+            @Nullable Exclusion exclusion,
             Instant registeredAt,
             @Nullable LocalDate heldUntil,
             boolean whole,
@@ -124,7 +156,7 @@ public class InitiativeList {
     public PageOf<Row> page(Filter filter, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
         LocalDate today = moments.today();
-        var query = query(where(filter, cursor), limit + 1);
+        var query = query(filter.selection(), where(filter, cursor), limit + 1);
         query = filter.status() == null
                 ? query
                 : query.param("status", filter.status().name());
@@ -158,15 +190,15 @@ public class InitiativeList {
         return people.all(rows.stream().flatMap(ListedRow::directors).toList());
     }
 
-    private StatementSpec query(String where, int rows) {
-        return access.bind(jdbc.sql(ROWS.formatted(InitiativeAccess.SEEN, where)))
+    private StatementSpec query(Selection selection, String where, int rows) {
+        return access.bind(jdbc.sql(ROWS.formatted(InitiativeAccess.READABLE, selection.condition + where)))
                 .param("names", people.current().has(Role.ADMINISTRATOR))
                 .param("rows", rows);
     }
 
     private List<Row> rows(String where, UnaryOperator<StatementSpec> bind, int most) {
         LocalDate today = moments.today();
-        List<ListedRow> found = bind.apply(query(where, most))
+        List<ListedRow> found = bind.apply(query(Selection.LISTED, where, most))
                 .query((row, n) -> ListedRow.of(row, today))
                 .list();
         Map<UUID, PersonView> directors = directors(found);
@@ -217,6 +249,13 @@ public class InitiativeList {
                 new VisibleTo(people.current().id()), () -> access.bind(jdbc.sql(InitiativeAccess.ALL_SEEN))
                         .query(UUID.class)
                         .list());
+    }
+
+    /** Like {@link #visible}, without trials. */
+    public List<UUID> reported() {
+        return access.bind(jdbc.sql(InitiativeAccess.ALL_SEEN + Selection.REPORTED.condition))
+                .query(UUID.class)
+                .list();
     }
 
     private record VisibleTo(UUID person) {}

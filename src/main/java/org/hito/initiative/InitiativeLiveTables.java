@@ -23,6 +23,7 @@ public final class InitiativeLiveTables {
                         "initiative it LEFT JOIN initiative i ON i.id = it.id AND " + InitiativeAccess.SEEN,
                         "/initiatives/{it.id}")
                 .visibleIf(scope -> people.current().has(Role.ADMINISTRATOR) ? "true" : scope.sees("it.id"))
+                .where("it.exclusion IS NULL")
                 .filteredBy("it.id = :initiative")
                 .text("reference", "it.reference")
                 .text("name", "it.name")

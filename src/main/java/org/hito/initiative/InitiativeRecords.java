@@ -39,6 +39,8 @@ class InitiativeRecords implements RecordDeclaration {
     }
 
     private static PublishedEvents initiativeEvents() {
-        return PublishedEvents.of("initiative", "/initiatives/{initiative}").on("registered", "initiative.registered");
+        return PublishedEvents.of("initiative", "/initiatives/{initiative}")
+                .on("registered", "initiative.registered")
+                .on("corrected", "initiative.registration-corrected");
     }
 }

@@ -51,7 +51,7 @@ class ServiceMemberships implements ServiceInitiatives {
     @Override
     public List<ServiceInitiative> search(String words, int limit) {
         return jdbc.sql(
-                        "SELECT id, name FROM initiative WHERE %s LIKE ALL (:words) ORDER BY lower(name), id LIMIT :limit"
+                        "SELECT id, name FROM initiative WHERE exclusion IS NULL AND %s LIKE ALL (:words) ORDER BY lower(name), id LIMIT :limit"
                                 .formatted(SearchWords.plainSql("name || ' ' || reference")))
                 .param("words", SearchWords.all(words))
                 .param("limit", limit)

@@ -70,6 +70,7 @@ class WholeInitiatives {
             @Nullable LocalDate launchedOn,
             @Nullable Instant closedAt,
             @Nullable UUID advisoryBody,
+            @Nullable Exclusion exclusion,
             List<ReadMilestone> milestones,
             Integer version) {
 
@@ -101,6 +102,7 @@ class WholeInitiatives {
                     launchedOn,
                     closedAt,
                     advisoryBody,
+                    exclusion,
                     known,
                     version);
         }

@@ -4,6 +4,7 @@
  */
 @ApplicationModule(
         allowedDependencies = {
+            "annulment",
             "audit",
             "audit :: *",
             "command",

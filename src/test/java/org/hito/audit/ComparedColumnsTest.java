@@ -83,7 +83,7 @@ public class ComparedColumnsTest {
             creation_arrival | brought_by
             creation_arrival_milestone | day decided_by
             enrolment | organisation primary_initiative decided_by decided_at
-            initiative | status_before_hold
+            initiative | status_before_hold exclusion
             initiative_milestone | brought_in
             modelling_deployment | release
             modelling_file | content

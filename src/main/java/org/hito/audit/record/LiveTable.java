@@ -255,6 +255,11 @@ public final class LiveTable implements Aspect {
         return condition;
     }
 
+    /** False if the table is {@link #filteredBy filtered} by a condition of its own. */
+    public boolean hasInitiativeColumn() {
+        return initiativeFilter == null;
+    }
+
     public String initiativeColumn() {
         return initiative;
     }

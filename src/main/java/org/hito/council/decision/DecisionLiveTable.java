@@ -2,6 +2,7 @@ package org.hito.council.decision;
 
 import org.hito.audit.record.LiveTable;
 import org.hito.council.item.ReaderScope;
+import org.hito.initiative.Exclusion;
 
 /** The register of decisions as a live table. It has the counts of closed votes, and no ballots or documents. */
 final class DecisionLiveTable {
@@ -18,6 +19,7 @@ final class DecisionLiveTable {
                     return ReaderScope.over("it.id", "");
                 })
                 .initiative("i.initiative")
+                .where(Exclusion.reported("i.initiative"))
                 .filteredBy("it.initiative_id = :initiative")
                 .reference("body", "it.body", "it.body_name")
                 .text("title", "it.title")

@@ -5,6 +5,7 @@ import org.hito.council.round.RoundAccess;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
+import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Team;
 import org.hito.platform.ReadOnce;
@@ -86,12 +87,12 @@ public class ReaderScope {
      */
     public static String over(String round, String or) {
         return """
-               (:everything %s OR :related AND (EXISTS (
+               ((:everything %s OR :related AND (EXISTS (
                    SELECT 1 FROM %s t WHERE t.initiative = i.initiative AND t.person = :person) OR (i.initiative IS NULL AND i.body = ANY (:bodies)) OR EXISTS (
                    SELECT 1 FROM initiative_view its WHERE its.id = i.initiative AND its.body = ANY (:bodies)) OR %s OR EXISTS (
-                   SELECT 1 FROM %s s WHERE s.round = %s AND :person IN (s.holder, s.substitute))))
+                   SELECT 1 FROM %s s WHERE s.round = %s AND :person IN (s.holder, s.substitute)))) AND %s)
                """
-                .formatted(or, Team.TODAY, KEPT, ROLL, round);
+                .formatted(or, Team.TODAY, KEPT, ROLL, round, Exclusion.listed("i.initiative"));
     }
 
     /** The condition that {@code :person} is recused from the latest item of an initiative, which closes all its documents. */

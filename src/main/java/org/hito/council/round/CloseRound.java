@@ -105,6 +105,8 @@ public class CloseRound implements InputCommand<RoundContext, SentGrounds, None>
         return switch (end.status()) {
             case CLOSED -> new Ended(Ending.DECIDED, end.outcome());
             case HELD -> new Ended(Ending.HELD, null);
+            // Deployed models have no path for a recall. That of a return leads back to the team.
+            case WITHDRAWN -> new Ended(Ending.DECIDED, Outcome.RETURNED);
             default -> new Ended(round.nobodyLeft() ? Ending.NOBODY_LEFT : Ending.LAPSED, null);
         };
     }

@@ -83,6 +83,10 @@ public class OpenRound {
         Item item = rounds.item(itemId).orElseThrow(() -> new NotFound("problem.item-not-found"));
         Instant now = clock.instant();
         Optional<Round> before = rounds.lockLast(itemId);
+        if (before.filter(it -> it.end().status() == RoundStatus.WITHDRAWN).isPresent()) {
+            // An adjourned item was recalled. Without voters, its process goes straight to its end.
+            return List.of();
+        }
         Optional<Round> goesOn = before.filter(round -> !inSession && goesOn(round, now));
         before.filter(Round::held).ifPresent(round -> resume(round, now));
         Body body = bodies.get(item.body(), calendar.dayOf(now));

@@ -299,6 +299,14 @@ public final class Round {
         end = new End(RoundStatus.WITHDRAWN, now, EndedBy.WITHDRAWN, null, grounds, null, null);
     }
 
+    /** Like {@link #withdraw}, but the round may also be adjourned. The date of the adjournment stays on record. */
+    void recall(String grounds, Instant now) {
+        if (!held()) {
+            mustBeOpen();
+        }
+        end = new End(RoundStatus.WITHDRAWN, now, EndedBy.WITHDRAWN, null, grounds, end.until(), null);
+    }
+
     /** Whether the person chairs the body today and is impartial. */
     boolean isChairedBy(UUID person) {
         return roll.stream().anyMatch(seat -> seat.chairsToday() && seat.isHeldTodayBy(person)) && isImpartial(person);

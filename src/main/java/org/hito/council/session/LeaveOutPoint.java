@@ -99,7 +99,7 @@ public class LeaveOutPoint implements InputCommand<PointContext, SentWords, None
                 then == null || then.isEmpty() || check.choice("then", then, Then.values()) == Then.WRITTEN_VOTE;
         LocalDate closes = writtenVote ? check.optionalDay("closes", fields.closes()) : null;
         check.validate();
-        if (leaveOut(context, grounds, writtenVote, closes == null ? null : calendar.endOf(closes))) {
+        if (leaveOut(context.session(), context.point(), grounds, writtenVote, closes == null ? null : calendar.endOf(closes))) {
             token.pointTaken(context.session().id());
         }
         return None.NONE;
@@ -110,14 +110,19 @@ public class LeaveOutPoint implements InputCommand<PointContext, SentWords, None
     public Map<String, Object> byTask(UUID id, int number, String grounds, boolean writtenVote) {
         PointContext context = access.lockContext(id).point(number);
         permission(context).and(precondition(context)).require();
-        leaveOut(context, grounds, writtenVote, null);
+        leaveOut(context.session(), context.point(), grounds, writtenVote, null);
         return token.facts(id);
     }
 
+    /** Removes a waiting point from a locked session, because there is nothing to decide any more. */
+    void remove(Session session, AgendaPoint point, String grounds) {
+        if (leaveOut(session, point, grounds, false, null)) {
+            token.pointTaken(session.id());
+        }
+    }
+
     /** Returns whether the session has begun. If it has not, everyone who was invited is notified. */
-    private boolean leaveOut(PointContext context, String grounds, boolean writtenVote, @Nullable Instant closes) {
-        Session session = context.session();
-        AgendaPoint point = context.point();
+    private boolean leaveOut(Session session, AgendaPoint point, String grounds, boolean writtenVote, @Nullable Instant closes) {
         UUID id = session.id();
         boolean on = session.status() == SessionStatus.OPEN;
         boolean asked = writtenVote && !point.onlyInSession();

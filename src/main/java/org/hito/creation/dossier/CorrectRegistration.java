@@ -22,6 +22,7 @@ import org.hito.platform.Permission;
 import org.hito.workflow.correction.AnswerChanges;
 import org.hito.workflow.correction.CorrectionGrounds;
 import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.FormSubmission;
 import org.hito.workflow.task.StaleForm;
@@ -35,8 +36,8 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The director corrects how the initiative was registered, until its first milestone is submitted. Its name, activity and
- * territory follow everywhere; dates and team have acts of their own and are only shown.
+ * The director corrects how the initiative was registered: all answers until the first milestone is submitted, and its name, activity
+ * and territory at any time. Dates and team have their own commands.
  */
 @Component
 class CorrectRegistration {
@@ -118,7 +119,33 @@ class CorrectRegistration {
         ObjectNode accepted =
                 submission.accept(handed.schema(), sent, handed.initial(), id).data();
         String grounds = CorrectionGrounds.taken(accepted);
-        ObjectNode after = (ObjectNode) json.readTree(accepted.toString());
+        store(id, before, accepted, grounds, handed);
+    }
+
+    /** The fields that describe the initiative, with their current values. They can be corrected at any time. */
+    TaskForms.Handed description(Initiative initiative) {
+        ObjectNode current = json.createObjectNode()
+                .put("name", initiative.name())
+                .put("economicActivity", initiative.economicActivity())
+                .put("activityName", initiative.activityName())
+                .put("territory", initiative.territory());
+        TaskForms.Handed form = forms.again(
+                deployed.in(kept(initiative.id()).deployment(), Registrations.FORM),
+                FormPrefill.NONE,
+                current,
+                new Topic(initiative.id(), initiative.id()));
+        return form.offering(form.schema().only(current.propertyNames()));
+    }
+
+    /** Stores the validated answers to {@link #description}. The caller has locked the initiative. */
+    void describe(UUID id, FormInput input, String grounds) {
+        Registrations.Kept before = kept(id);
+        store(id, before, before.data().deepCopy().setAll(input.data()), grounds, input.form());
+    }
+
+    private void store(
+            UUID id, Registrations.Kept before, ObjectNode answers, String grounds, TaskForms.Handed handed) {
+        ObjectNode after = (ObjectNode) json.readTree(answers.toString());
         ObjectNode changes = AnswerChanges.between(before.data(), after);
         if (changes.isEmpty()) {
             throw new BadInput("problem.nothing-corrected");

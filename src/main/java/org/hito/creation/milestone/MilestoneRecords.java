@@ -30,6 +30,8 @@ import org.springframework.stereotype.Component;
 @Component
 class MilestoneRecords implements RecordDeclaration {
 
+    static final String RECALLED = "initiative.milestone-recalled";
+
     private static final String MILESTONE = "milestone";
     private static final String DECIDED = "initiative.milestone-decided";
     private static final String SUBMITTED = "initiative.milestone-submitted";
@@ -43,7 +45,7 @@ class MilestoneRecords implements RecordDeclaration {
 
     /** What follows from an entry that names no outcome. */
     private static final Map<String, String> STANDS =
-            Map.of(SUBMITTED, "SUBMITTED", BROUGHT_IN, "BROUGHT_IN", OPEN_AFTER_ALL, NOTHING);
+            Map.of(SUBMITTED, "SUBMITTED", BROUGHT_IN, "BROUGHT_IN", OPEN_AFTER_ALL, NOTHING, RECALLED, NOTHING);
 
     /** Whether the vote on a milestone rests after an entry. */
     private static final Map<String, Boolean> RESTS = Map.of(
@@ -69,6 +71,7 @@ class MilestoneRecords implements RecordDeclaration {
                 .parts("creation_remark")
                 .readableBy(READERS)
                 .events(
+                        RECALLED,
                         "initiative.milestone-decided",
                         "initiative.milestone-reopened",
                         "initiative.milestone-submitted",
@@ -89,6 +92,7 @@ class MilestoneRecords implements RecordDeclaration {
     private static PublishedEvents milestoneEvents() {
         return PublishedEvents.of("milestone", "/initiatives/{initiative}", "milestone")
                 .on("submitted", "initiative.milestone-submitted")
+                .on("recalled", RECALLED)
                 .onValue(
                         "approved",
                         "initiative.milestone-decided",
@@ -104,7 +108,7 @@ class MilestoneRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                         MILESTONE,
-                        Set.of(DECIDED, SUBMITTED, BROUGHT_IN, OPEN_AFTER_ALL),
+                        Set.of(DECIDED, SUBMITTED, BROUGHT_IN, OPEN_AFTER_ALL, RECALLED),
                         List.of(MILESTONE),
                         List.of("outcome"),
                         Match.LAST,

@@ -9,6 +9,8 @@ import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Remarks;
 import org.hito.form.FormOption;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.Milestone;
+import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -36,10 +38,13 @@ public class ReturnedPhase {
         this.messages = messages;
     }
 
-    /** The remarks of the last return; where nobody wrote one, the return itself is to be answered. */
+    /** The remarks of the last return; where nobody wrote one, the return or the recall itself is to be answered. */
     public List<Remarks.Numbered> remarks(UUID initiative, Phase phase) {
-        List<Remarks.Numbered> written = remarks.on(
-                initiative, phase, initiatives.get(initiative).milestone(phase).round());
+        Milestone milestone = initiatives.get(initiative).milestone(phase);
+        if (milestone.status() == MilestoneStatus.PENDING) {
+            return List.of(new Remarks.Numbered(1, text("submitter"), text("recalled")));
+        }
+        List<Remarks.Numbered> written = remarks.on(initiative, phase, milestone.round());
         return written.isEmpty() ? List.of(new Remarks.Numbered(1, text("council"), text("no-remark"))) : written;
     }
 

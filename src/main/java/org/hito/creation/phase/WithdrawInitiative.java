@@ -62,7 +62,12 @@ public class WithdrawInitiative implements InputCommand<Initiative, SentAct, Non
     public None execute(Initiative subject, SentAct input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
-        UUID initiative = subject.id();
+        close(subject.id(), grounds);
+        return None.NONE;
+    }
+
+    /** Closes an open initiative, and ends its processes, tasks and votes. */
+    void close(UUID initiative, String grounds) {
         Optional<Phase> running = turn.change(initiative, it -> {
             Optional<Phase> phase = Optional.ofNullable(it.phase());
             it.withdraw(clock.instant());
@@ -75,6 +80,5 @@ public class WithdrawInitiative implements InputCommand<Initiative, SentAct, Non
         ends.closed(initiative);
         turn.announce(new InitiativeWithdrawn(initiative));
         turn.move(initiative, "initiative.withdrawn");
-        return None.NONE;
     }
 }

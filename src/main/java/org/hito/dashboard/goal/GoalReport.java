@@ -43,7 +43,7 @@ public class GoalReport {
 
     /** The same for all of the user's initiatives. */
     public List<GoalProgress> all() {
-        return of(initiatives.visible());
+        return of(initiatives.reported());
     }
 
     /** The same for one page of the user's initiatives. */

@@ -82,7 +82,7 @@ public class GatherReport {
     /** Summarises the first initiatives by name, so that a page stays fast with any number of them. */
     @Transactional(readOnly = true)
     public Preview preview(InitiativeList.Filter filter, int limit, int year) {
-        PageOf<Cockpit.Line> page = cockpit.page(filter, null, limit, 0);
+        PageOf<Cockpit.Line> page = cockpit.page(filter.forReport(), null, limit, 0);
         List<Cockpit.Line> lines =
                 page.items().stream().sorted(ExecutiveSummary.WORST_FIRST).toList();
         return new Preview(
@@ -91,7 +91,7 @@ public class GatherReport {
 
     @Transactional(readOnly = true)
     public List<Chapter> of(InitiativeList.Filter filter, LocalDate from, LocalDate to, int year) {
-        List<Cockpit.Line> lines = PageOf.all(after -> cockpit.page(filter, after, PageLimit.MAX, 0))
+        List<Cockpit.Line> lines = PageOf.all(after -> cockpit.page(filter.forReport(), after, PageLimit.MAX, 0))
                 .sorted(ExecutiveSummary.WORST_FIRST)
                 .toList();
         Map<UUID, YearFunds> funds = funds(lines, year);

@@ -7,6 +7,7 @@ import org.hito.audit.record.RecordTypes;
 import org.hito.audit.record.Searchable;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.UserScope;
 import org.hito.platform.CommunityCalendar;
@@ -61,8 +62,9 @@ class RecordSearch {
             for (Searchable search : type.all(Searchable.class)) {
                 if (only.isEmpty() || only.equals(search.type())) {
                     String visible = scope.condition(search.visibility(), type.readRule(), search.initiative());
+                    String listed = "(%s) AND %s".formatted(visible, Exclusion.listed("CAST(" + search.initiative() + " AS uuid)"));
                     search.texts()
-                            .forEach(text -> parts.add(select(search, matches(search, text, typed, scope), visible)));
+                            .forEach(text -> parts.add(select(search, matches(search, text, typed, scope), listed)));
                 }
             }
         }

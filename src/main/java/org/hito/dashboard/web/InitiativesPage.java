@@ -33,9 +33,10 @@ class InitiativesPage {
             @RequestParam(required = false) @Nullable Phase phase,
             @RequestParam(defaultValue = "false") boolean late,
             @RequestParam(defaultValue = "false") boolean mine,
+            @RequestParam(defaultValue = "false") boolean annulled,
             @RequestParam(required = false) @Nullable String after,
             Model model) {
-        Filter filter = new Filter(status, phase, q, late, mine);
+        Filter filter = new Filter(status, phase, q, late, mine).onlyAnnulled(annulled);
         PageOf<InitiativeList.Row> page = list.page(filter, after, PageLimit.DEFAULT);
         model.addAttribute("filter", filter);
         model.addAttribute("filtered", !filter.equals(Filter.ALL));

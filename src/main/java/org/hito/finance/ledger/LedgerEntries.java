@@ -156,7 +156,7 @@ public class LedgerEntries {
         return "FROM finance_movement_entered m WHERE " + (filter.listsAnnulled() ? "annulled" : "NOT annulled")
                 + (initiative == null
                         ? " AND initiative = ANY (ARRAY(" + InitiativeAccess.ALL_SEEN + "))"
-                        : " AND initiative = :initiative AND (SELECT " + InitiativeAccess.SEEN
+                        : " AND initiative = :initiative AND (SELECT " + InitiativeAccess.READABLE
                                 + " FROM initiative_view i WHERE i.id = :initiative)")
                 + (filter.year() == null ? "" : " AND extract(year FROM day) = :year")
                 + (filter.kind() == null ? "" : " AND kind = :kind")

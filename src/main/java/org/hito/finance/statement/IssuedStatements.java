@@ -50,7 +50,7 @@ public class IssuedStatements {
             FROM finance_statement it
             WHERE NOT EXISTS (SELECT 1 FROM initiative_view i WHERE i.id = ANY (it.initiatives) AND (%s) IS NOT TRUE)
             """
-                    .formatted(NOT_ANNULLED, InitiativeAccess.SEEN);
+                    .formatted(NOT_ANNULLED, InitiativeAccess.READABLE);
 
     private final JdbcClient jdbc;
     private final JsonMapper json;

@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Team;
 import org.hito.organisation.register.OrganisationLocks;
@@ -56,7 +57,7 @@ class DeliveryTable {
     Optional<ServiceDelivery> free(UUID organisation, ServiceLine line, LocalDate after, LocalDate before) {
         return jdbc.sql(SELECT
                         + " WHERE d.organisation = ? AND d.line = ? AND d.free AND d.day > ? AND d.day < ?"
-                        + " ORDER BY d.day DESC, d.recorded_at DESC LIMIT 1")
+                        + " AND i.exclusion IS NULL ORDER BY d.day DESC, d.recorded_at DESC LIMIT 1")
                 .params(organisation, line.name(), after, before)
                 .query(ROW)
                 .optional();
@@ -65,7 +66,8 @@ class DeliveryTable {
     /** Firms that were given the line for free between two days, both left out. */
     List<UUID> firms(ServiceLine line, LocalDate after, LocalDate before) {
         return jdbc.sql(
-                        "SELECT DISTINCT organisation FROM service_delivery WHERE line = ? AND free AND day > ? AND day < ?")
+                        "SELECT DISTINCT organisation FROM service_delivery WHERE line = ? AND free AND day > ? AND day < ? AND "
+                                + Exclusion.reported("(SELECT initiative FROM cluster_service WHERE id = service)"))
                 .params(line.name(), after, before)
                 .query(UUID.class)
                 .list();

@@ -22,6 +22,7 @@ import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.LiveTables;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.UserScope;
 import org.hito.platform.BadInput;
@@ -94,12 +95,13 @@ public class TableReader {
         List<LiveColumn> columns = table.columns();
         Cursor cursor = Cursor.parse(after, 1);
         UserScope scope = scope();
-        String sql = "SELECT %s, %s FROM %s WHERE (%s) AND (%s) AND (%s) AND %s ORDER BY %s LIMIT %s"
+        String sql = "SELECT %s, %s FROM %s WHERE (%s) AND %s AND (%s) AND (%s) AND %s ORDER BY %s LIMIT %s"
                 .formatted(
                         selectList(columns),
                         table.path(),
                         table.from(),
                         table.condition(),
+                        table.hasInitiativeColumn() ? Exclusion.reported(table.initiativeColumn()) : "true",
                         scope.condition(table.visibility(), declared.rule(), table.initiativeColumn()),
                         initiative == null ? "true" : table.initiativeFilter(),
                         cursor == null ? "true" : table.key() + " > " + scope.parameter(key(table, cursor)),

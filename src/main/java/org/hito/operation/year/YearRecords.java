@@ -33,6 +33,7 @@ import org.springframework.stereotype.Component;
 public class YearRecords implements RecordDeclaration {
 
     static final String PERIODS_CHANGED = "operation.year-periods-changed";
+    static final String PLAN_RECALLED = "operation.year-plan-recalled";
     static final String PERIODS = "reportingPeriods";
 
     private static final Pattern YEAR_PAGE = Pattern.compile("/initiatives/([^/]+)/years/\\d+(/actions/[^/]+)?");
@@ -95,6 +96,7 @@ public class YearRecords implements RecordDeclaration {
                         "operation.year-closed",
                         "operation.year-decided",
                         "operation.year-ended",
+                        PLAN_RECALLED,
                         PERIODS_CHANGED)
                 .with(yearEvents())
                 .processes(READERS, "operating-year")

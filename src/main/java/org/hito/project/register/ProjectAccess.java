@@ -15,6 +15,7 @@ import org.hito.council.round.RoundAccess;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
+import org.hito.initiative.Exclusion;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
@@ -158,9 +159,9 @@ public class ProjectAccess {
               OR cardinality(:decided) > 0 AND p.id IN (SELECT unnest(CAST((SELECT :decided) AS uuid[])))
               OR (p.id IN (SELECT b.project FROM project_sheet b WHERE b.body = ANY (:bodies)) AND NOT EXISTS (
                 SELECT 1 FROM project_sheet b JOIN council_item_view i ON i.id = b.item
-                WHERE b.project = p.id AND b.body = ANY (:bodies) AND %s))))
+                WHERE b.project = p.id AND b.body = ANY (:bodies) AND %s))) AND %s)
             """
-                    .formatted(Team.TODAY, ReaderScope.RECUSED);
+                    .formatted(Team.TODAY, ReaderScope.RECUSED, Exclusion.listed("p.initiative"));
 
     StatementSpec bind(StatementSpec statement) {
         PersonView person = people.current();

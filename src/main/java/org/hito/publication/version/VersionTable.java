@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.platform.CanonicalJson;
 import org.hito.platform.NotFound;
@@ -30,7 +31,7 @@ class VersionTable {
     private static final String PUBLISHED =
             """
             SELECT %s FROM publication_version v JOIN initiative_view i ON i.id = v.initiative
-            WHERE v.status = 'PUBLISHED' ORDER BY i.name, i.id
+            WHERE v.status = 'PUBLISHED' AND i.exclusion IS NULL ORDER BY i.name, i.id
             """;
 
     private final JdbcClient jdbc;
@@ -91,7 +92,8 @@ class VersionTable {
     }
 
     Optional<PageVersion> published(UUID initiative) {
-        return jdbc.sql("SELECT * FROM publication_version WHERE initiative = ? AND status = 'PUBLISHED'")
+        return jdbc.sql("SELECT * FROM publication_version WHERE initiative = ? AND status = 'PUBLISHED' AND "
+                        + Exclusion.reported("initiative"))
                 .param(initiative)
                 .query(ROW)
                 .optional();

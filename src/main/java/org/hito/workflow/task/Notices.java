@@ -9,9 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.initiative.InitiativeAnnulled;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotFound;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -172,6 +174,15 @@ public class Notices {
                 .query((row, n) -> json.readValue(row.getString("args"), ARGS))
                 .list();
         wanted.stream().filter(it -> !existing.contains(it)).forEach(args -> put(keys, event, args, initiative));
+    }
+
+    /** Nothing about an annulled initiative is news any more. */
+    @EventListener
+    @Transactional
+    public void on(InitiativeAnnulled event) {
+        jdbc.sql("DELETE FROM inbox_notice WHERE initiative = ?")
+                .param(event.initiative())
+                .update();
     }
 
     /** Deletes all notices of this event. */

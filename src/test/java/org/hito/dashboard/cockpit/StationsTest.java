@@ -153,6 +153,7 @@ class StationsTest {
                 UUID.randomUUID(),
                 null,
                 false,
+                null,
                 REGISTERED,
                 heldUntil,
                 true,

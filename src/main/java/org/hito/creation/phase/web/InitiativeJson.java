@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param director username
  * @param milestones always four, in order
  * @param body id of the deciding body
+ * @param annulled it was entered by mistake. Its status is CLOSED
+ * @param trial it was only a trial and is in no report. Its status is CLOSED
  */
 public record InitiativeJson(
         String id,
@@ -34,6 +36,8 @@ public record InitiativeJson(
         @Nullable Instant registeredAt,
         @Nullable Instant closedAt,
         @Nullable Boolean demo,
+        @Nullable Boolean annulled,
+        @Nullable Boolean trial,
         List<MemberJson> team) {
 
     /**

@@ -12,6 +12,7 @@ import org.hito.creation.phase.web.InitiativeJson.MemberJson;
 import org.hito.creation.phase.web.InitiativeJson.MilestoneJson;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
+import org.hito.initiative.Exclusion;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
@@ -106,6 +107,8 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
                 null,
                 null,
                 null,
+                null,
+                null,
                 List.of());
     }
 
@@ -139,6 +142,8 @@ public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
                 initiative.registeredAt(),
                 initiative.closedAt(),
                 initiative.demo(),
+                initiative.exclusion() == Exclusion.ANNULLED,
+                initiative.exclusion() == Exclusion.TRIAL,
                 members.stream()
                         .flatMap(it -> Optional.ofNullable(names.get(it.person()))
                                 .map(person ->

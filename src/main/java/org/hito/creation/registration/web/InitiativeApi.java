@@ -39,13 +39,14 @@ class InitiativeApi {
     }
 
     @GetMapping
-    @Operation(summary = "List initiatives")
+    @Operation(summary = "List initiatives", description = "`annulled=true` lists the annulled ones instead.")
     PageOf<InitiativeJson> list(
             @RequestParam(required = false) @Nullable String status,
             @RequestParam(required = false) @Nullable String phase,
             @RequestParam(required = false) @Nullable String q,
             @RequestParam(defaultValue = "false") boolean late,
             @RequestParam(defaultValue = "false") boolean mine,
+            @RequestParam(defaultValue = "false") boolean annulled,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         InitiativeList.Filter filter = new InitiativeList.Filter(
@@ -54,7 +55,7 @@ class InitiativeApi {
                 q,
                 late,
                 mine);
-        return list.page(filter, after, PageLimit.of(limit))
+        return list.page(filter.onlyAnnulled(annulled), after, PageLimit.of(limit))
                 .map(InitiativeList.Row::id)
                 .with(views::of);
     }

@@ -1,0 +1,52 @@
+package org.hito.council.round;
+
+import java.time.Clock;
+import java.util.UUID;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Ends the round on a recalled submission. */
+@Component
+public class RecalledRounds {
+
+    private final JdbcClient jdbc;
+    private final RoundWriter writer;
+    private final RoundToken token;
+    private final CouncilTrail trail;
+    private final Clock clock;
+
+    RecalledRounds(JdbcClient jdbc, RoundWriter writer, RoundToken token, CouncilTrail trail, Clock clock) {
+        this.jdbc = jdbc;
+        this.writer = writer;
+        this.token = token;
+        this.trail = trail;
+        this.clock = clock;
+    }
+
+    /** Whether somebody has voted on the item, also by phone, or a session has opened its point. Earlier rounds count too. */
+    public boolean hasBegun(UUID item) {
+        return jdbc.sql(
+                        """
+                        SELECT EXISTS (SELECT 1 FROM council_round r WHERE r.item = ? AND (r.in_session
+                          OR EXISTS (SELECT 1 FROM council_ballot b WHERE b.round = r.id)
+                          OR EXISTS (SELECT 1 FROM council_phoned_vote p WHERE p.round = r.id AND p.objection IS NULL)))
+                        """)
+                .param(item)
+                .query(Boolean.class)
+                .single();
+    }
+
+    /** Withdraws a locked round that is open or adjourned. Its process then ends as it does after a return. */
+    public void recall(Round round, Recallable kind, String grounds) {
+        boolean adjourned = round.held();
+        round.recall(grounds, clock.instant());
+        writer.end(round);
+        trail.takenBack(round);
+        kind.recalled(round.item(), grounds);
+        if (adjourned) {
+            token.roundResumed(round.item().id());
+        } else {
+            token.roundClosed(round.item().id());
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package org.hito.council.session;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.initiative.InitiativeAnnulled;
+import org.springframework.context.event.EventListener;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Takes items off the agendas when there is nothing to decide any more. */
+@Component
+class ObsoletePoints {
+
+    private final JdbcClient jdbc;
+    private final SessionTable sessions;
+    private final LeaveOutPoint leaveOut;
+    private final Proposals proposals;
+
+    ObsoletePoints(JdbcClient jdbc, SessionTable sessions, LeaveOutPoint leaveOut, Proposals proposals) {
+        this.jdbc = jdbc;
+        this.sessions = sessions;
+        this.leaveOut = leaveOut;
+        this.proposals = proposals;
+    }
+
+    /** Locks the sessions on whose agenda the item waits. Sessions are locked before rounds. */
+    List<Session> lock(UUID item) {
+        return jdbc
+                .sql("SELECT session FROM council_session_point WHERE item = ? AND status = 'WAITING' ORDER BY session")
+                .param(item)
+                .query(UUID.class)
+                .list()
+                .stream()
+                .map(sessions::lock)
+                .toList();
+    }
+
+    void remove(UUID item, String grounds) {
+        for (Session session : lock(item)) {
+            session.waiting().stream()
+                    .filter(point -> point.item().equals(item))
+                    .forEach(point -> leaveOut.remove(session, point, grounds));
+        }
+        proposals.taken(List.of(item));
+    }
+
+    @EventListener
+    void on(InitiativeAnnulled event) {
+        jdbc.sql("SELECT id FROM council_item WHERE initiative = ? ORDER BY id")
+                .param(event.initiative())
+                .query(UUID.class)
+                .list()
+                .forEach(item -> remove(item, event.grounds()));
+    }
+}

@@ -1,0 +1,123 @@
+package org.hito.council.session;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.SentGrounds;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.council.item.Item;
+import org.hito.council.round.Recallable;
+import org.hito.council.round.RecalledRounds;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.Notices;
+import org.springframework.beans.factory.ObjectProvider;
+
+/** The submitter recalls a submission on which nobody has voted yet. The team can then correct it and submit it again. */
+@CommandRoute(
+        name = "recall-submission",
+        summary = "Recall a submitted milestone or yearly plan before anybody has voted",
+        page = "/rounds/{id}/recall",
+        operation = "round_recall",
+        notice = "council.recall.done")
+public class RecallSubmission
+        implements InputCommand<RecallSubmission.Submission, SentGrounds, Round>,
+                SubjectLoader<RecallSubmission.Submission> {
+
+    /** @param round the round on the submission that the request names */
+    public record Submission(Round round) {}
+
+    private static final String NOT_FOUND = "problem.round-not-found";
+
+    private final RoundAccess access;
+    private final RecalledRounds rounds;
+    private final ObjectProvider<Recallable> kinds;
+    private final ObsoletePoints points;
+    private final Initiatives initiatives;
+    private final Notices notices;
+    private final CurrentActor actor;
+
+    RecallSubmission(RoundAccess access, RecalledRounds rounds, ObjectProvider<Recallable> kinds, ObsoletePoints points, Initiatives initiatives, Notices notices, CurrentActor actor) {
+        this.access = access;
+        this.rounds = rounds;
+        this.kinds = kinds;
+        this.points = points;
+        this.initiatives = initiatives;
+        this.notices = notices;
+        this.actor = actor;
+    }
+
+    /** Whether the round's page shows the button. */
+    public boolean isOffered(UUID round) {
+        Submission submission = new Submission(access.visible(round));
+        return permission(submission).isGranted() && precondition(submission).isGranted();
+    }
+
+    @Override
+    public Permission permission(Submission submission) {
+        boolean submitter = submission.round().item().submitter().equals(actor.person());
+        return Permission.granted().unless(!submitter, () -> new NotAllowed("problem.recall-not-submitter"));
+    }
+
+    @Override
+    public Permission precondition(Submission submission) {
+        Round round = submission.round();
+        Item item = round.item();
+        if (!round.open() && !round.held()) {
+            return Permission.granted().unless(true, () -> new StateMoved("problem.round-closed"));
+        }
+        UUID initiative = item.initiative();
+        return (initiative == null ? Permission.granted() : initiatives.status(initiative).work())
+                .unless(kind(item).isEmpty(), () -> new StateMoved("problem.recall-not-possible"))
+                .unless(rounds.hasBegun(item.id()), () -> new StateMoved("problem.recall-too-late"));
+    }
+
+    @Override
+    public Round execute(Submission submission, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        Round round = submission.round();
+        Item item = round.item();
+        rounds.recall(round, kind(item).orElseThrow(), grounds);
+        points.remove(item.id(), grounds);
+        notices.put(
+                Stream.of("chair", "member", "substitute")
+                        .map(role -> Notices.key(role, item.body()))
+                        .toList(),
+                "council.submission-recalled",
+                Map.of("title", item.title(), "path", page(submission)),
+                item.initiative());
+        return round;
+    }
+
+    private Optional<Recallable> kind(Item item) {
+        return kinds.stream().filter(it -> it.covers(item)).findFirst();
+    }
+
+    @Override
+    public Submission find(Target target) {
+        return new Submission(access.visible(target.id(NOT_FOUND)));
+    }
+
+    @Override
+    public Submission lock(Target target) {
+        Round round = find(target).round();
+        points.lock(round.item().id());
+        return new Submission(access.lock(round.id()));
+    }
+
+    @Override
+    public String page(Submission submission) {
+        return "/rounds/" + submission.round().id();
+    }
+}

@@ -1,0 +1,80 @@
+package org.hito.creation.dossier;
+
+import java.util.UUID;
+import org.hito.creation.phase.Exclusions;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.Permission;
+import org.hito.workflow.correction.Correctable;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.TaskForms;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Lets the director correct an initiative's description, and annul an initiative that was entered by mistake. */
+@Component
+class InitiativeCorrections implements Correctable<Initiative> {
+
+    private final InitiativeAccess access;
+    private final CorrectRegistration registration;
+    private final Exclusions exclusions;
+
+    InitiativeCorrections(InitiativeAccess access, CorrectRegistration registration, Exclusions exclusions) {
+        this.access = access;
+        this.registration = registration;
+        this.exclusions = exclusions;
+    }
+
+    @Override
+    public String type() {
+        return Exclusions.TYPE;
+    }
+
+    @Override
+    public Initiative find(UUID id) {
+        return access.visible(id);
+    }
+
+    @Override
+    public Initiative lock(UUID id) {
+        return exclusions.lock(find(id).id());
+    }
+
+    @Override
+    public String title(Initiative initiative) {
+        return initiative.name();
+    }
+
+    @Override
+    public String page(Initiative initiative) {
+        return "/initiatives/" + initiative.id();
+    }
+
+    @Override
+    public Permission permission(Initiative initiative) {
+        return access.permission(initiative, TeamRole.DIRECTOR);
+    }
+
+    @Override
+    public void annul(Initiative initiative, String grounds) {
+        exclusions.annul(initiative.id(), grounds);
+    }
+
+    @Override
+    public TaskForms.Handed form(Initiative initiative) {
+        return registration.description(initiative);
+    }
+
+    @Override
+    public UUID initiative(Initiative initiative) {
+        return initiative.id();
+    }
+
+    @Override
+    public UUID correct(Initiative initiative, FormInput input, String grounds) {
+        input.validate(ObjectNode.class);
+        registration.describe(initiative.id(), input, grounds);
+        return initiative.id();
+    }
+}

@@ -1,0 +1,46 @@
+package org.hito.creation.milestone;
+
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.council.item.Item;
+import org.hito.council.item.ItemKind;
+import org.hito.council.round.Recallable;
+import org.hito.creation.dossier.FrozenDossier;
+import org.hito.creation.dossier.FrozenDossiers;
+import org.hito.initiative.Initiatives;
+import org.springframework.stereotype.Component;
+
+/** Reopens a phase whose submission was recalled. A milestone that is before the council for a second decision cannot be recalled. */
+@Component
+class MilestoneRecall implements Recallable {
+
+    private final FrozenDossiers frozen;
+    private final Initiatives initiatives;
+    private final Trail trail;
+
+    MilestoneRecall(FrozenDossiers frozen, Initiatives initiatives, Trail trail) {
+        this.frozen = frozen;
+        this.initiatives = initiatives;
+        this.trail = trail;
+    }
+
+    @Override
+    public boolean covers(Item item) {
+        return item.kind() == ItemKind.MILESTONE && item.supersedes() == null && frozen.ofItem(item.id()).isPresent();
+    }
+
+    @Override
+    public void recalled(Item item, String grounds) {
+        FrozenDossier dossier = frozen.ofItem(item.id()).orElseThrow();
+        initiatives.change(dossier.initiative(), it -> {
+            it.recall(dossier.phase());
+            return it;
+        });
+        trail.record(TrailEntry.of(AuditStream.initiative(dossier.initiative()), MilestoneRecords.RECALLED)
+                .with("milestone", dossier.phase().milestone())
+                .with("round", dossier.round())
+                .with("item", item.id().toString())
+                .with("grounds", grounds));
+    }
+}

@@ -1,0 +1,54 @@
+package org.hito.creation.phase;
+
+import java.util.List;
+import java.util.Set;
+import org.hito.annulment.Annulments;
+import org.hito.audit.Comparison;
+import org.hito.audit.record.PublishedEvents;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.TrailedRows;
+import org.springframework.stereotype.Component;
+
+/** Declares the audit entries that annul an initiative or mark it as a trial. */
+@Component
+class ExclusionRecords implements RecordDeclaration {
+
+    static final String ANNULLED = "initiative.annulled";
+    static final String TRIAL = "initiative.marked-as-trial";
+    static final String REASON = "exclusion";
+    static final String INITIATIVE = "ofInitiative";
+
+    private static final String PAGE = "/initiatives/{id}";
+
+    private final TrailedRows rows;
+
+    ExclusionRecords(TrailedRows rows) {
+        this.rows = rows;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(RecordType.withoutTable("initiative-exclusion")
+                .readableBy(ReadRule.READERS)
+                .events(ANNULLED, TRIAL)
+                .with(PublishedEvents.of("initiative", "/initiatives/{initiative}")
+                        .on("annulled", ANNULLED)
+                        .on("marked-as-trial", TRIAL))
+                .comparedBy(this::comparisons));
+    }
+
+    private List<Comparison> comparisons() {
+        return List.of(
+                new Comparison(
+                        "initiative",
+                        Set.of(ANNULLED, TRIAL),
+                        List.of(),
+                        List.of(REASON),
+                        Comparison.Match.LAST,
+                        rows.of(PAGE, "initiative", "SELECT id AS initiative, exclusion FROM initiative")),
+                Annulments.comparison(
+                        rows, Exclusions.TYPE, ANNULLED, PAGE, INITIATIVE, "SELECT id, id AS page FROM initiative"));
+    }
+}

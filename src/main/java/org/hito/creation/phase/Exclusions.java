@@ -1,0 +1,76 @@
+package org.hito.creation.phase;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.annulment.Annulments;
+import org.hito.annulment.DependentRecords;
+import org.hito.annulment.DependentRecords.Dependent;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.initiative.Exclusion;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAnnulled;
+import org.hito.initiative.InitiativeDependents;
+import org.hito.initiative.Initiatives;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Annuls an initiative or marks it as a trial. Both close it first, as a withdrawal does. */
+@Component
+public class Exclusions {
+
+    /** The type of initiatives in the routes below {@code /records}. */
+    public static final String TYPE = "initiative";
+
+    private final WithdrawInitiative withdrawal;
+    private final LifecycleTurn turn;
+    private final Initiatives initiatives;
+    private final ObjectProvider<InitiativeDependents> dependents;
+    private final Annulments annulments;
+    private final Trail trail;
+
+    Exclusions(WithdrawInitiative withdrawal, LifecycleTurn turn, Initiatives initiatives, ObjectProvider<InitiativeDependents> dependents, Annulments annulments, Trail trail) {
+        this.withdrawal = withdrawal;
+        this.turn = turn;
+        this.initiatives = initiatives;
+        this.dependents = dependents;
+        this.annulments = annulments;
+        this.trail = trail;
+    }
+
+    /** Keeps out other changes of the initiative until the transaction ends, and returns its current state. */
+    public Initiative lock(UUID initiative) {
+        return turn.change(initiative, it -> it);
+    }
+
+    /** Throws {@link DependentRecords} if the initiative has decisions or money. */
+    public void annul(UUID initiative, String grounds) {
+        List<Dependent> found = dependents
+                .orderedStream()
+                .flatMap(it -> it.of(initiative).stream())
+                .toList();
+        if (!found.isEmpty()) {
+            throw new DependentRecords("problem.initiative-has-dependents", found);
+        }
+        TrailEntry entry = exclude(initiative, Exclusion.ANNULLED, ExclusionRecords.ANNULLED, grounds);
+        annulments.add(TYPE, initiative, grounds, null, entry.with(ExclusionRecords.INITIATIVE, initiative.toString()));
+        turn.announce(new InitiativeAnnulled(initiative, grounds));
+    }
+
+    void markAsTrial(UUID initiative, String grounds) {
+        trail.record(exclude(initiative, Exclusion.TRIAL, ExclusionRecords.TRIAL, grounds).with("grounds", grounds));
+    }
+
+    /** Returns the audit entry, which the caller completes and records. */
+    private TrailEntry exclude(UUID initiative, Exclusion reason, String event, String grounds) {
+        if (initiatives.status(initiative).open()) {
+            withdrawal.close(initiative, grounds);
+        }
+        initiatives.change(initiative, it -> {
+            it.exclude(reason);
+            return it;
+        });
+        return TrailEntry.of(AuditStream.initiative(initiative), event).with(ExclusionRecords.REASON, reason.name());
+    }
+}

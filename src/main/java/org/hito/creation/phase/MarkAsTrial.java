@@ -1,0 +1,69 @@
+package org.hito.creation.phase;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.InputCommand;
+import org.hito.command.Irreversible;
+import org.hito.command.None;
+import org.hito.command.SentGrounds;
+import org.hito.initiative.Exclusion;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.Notices;
+
+/** The director marks an initiative as a trial. It is closed and leaves the reports, and its council is notified. */
+@CommandRoute(
+        name = "mark-as-trial",
+        summary = "Close an initiative that was only a trial, and remove it from reports",
+        page = "/initiatives/{id}/trial",
+        operation = "initiative_markAsTrial",
+        notice = "initiative.trial.done")
+@Irreversible("confirm.mark-as-trial")
+public class MarkAsTrial implements InputCommand<Initiative, SentGrounds, None> {
+
+    private final Exclusions exclusions;
+    private final InitiativeAccess access;
+    private final Notices notices;
+
+    MarkAsTrial(Exclusions exclusions, InitiativeAccess access, Notices notices) {
+        this.exclusions = exclusions;
+        this.access = access;
+        this.notices = notices;
+    }
+
+    @Override
+    public Permission permission(Initiative initiative) {
+        return access.permission(initiative, TeamRole.DIRECTOR);
+    }
+
+    @Override
+    public Permission precondition(Initiative initiative) {
+        Exclusion exclusion = initiative.exclusion();
+        return Permission.granted()
+                .unless(exclusion != null, () -> new StateMoved("problem.initiative-excluded." + exclusion));
+    }
+
+    @Override
+    public None execute(Initiative subject, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        Initiative initiative = exclusions.lock(subject.id());
+        precondition(initiative).require();
+        exclusions.markAsTrial(initiative.id(), grounds);
+        UUID council = initiative.body();
+        if (council != null) {
+            notices.put(
+                    List.of(Notices.key("chair", council), Notices.key("member", council)),
+                    ExclusionRecords.TRIAL,
+                    Map.of("name", initiative.name()),
+                    initiative.id());
+        }
+        return None.NONE;
+    }
+}

@@ -1,0 +1,46 @@
+package org.hito.finance.totals;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.annulment.DependentRecords;
+import org.hito.annulment.DependentRecords.Dependent;
+import org.hito.initiative.InitiativeDependents;
+import org.hito.platform.web.Amounts;
+import org.springframework.core.annotation.Order;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Pledges and charges prevent the annulment of their initiative. Every other entry belongs to one of them, or to a project. */
+@Component
+@Order(3)
+class DependentMoney implements InitiativeDependents {
+
+    private final JdbcClient jdbc;
+    private final Amounts amounts;
+
+    DependentMoney(JdbcClient jdbc, Amounts amounts) {
+        this.jdbc = jdbc;
+        this.amounts = amounts;
+    }
+
+    @Override
+    public List<Dependent> of(UUID initiative) {
+        return jdbc.sql(
+                        """
+                        SELECT 'contribution' AS type, id, contributor AS name, amount, currency, '/contributions/' || id AS path
+                        FROM contribution_now WHERE initiative = :initiative AND withdrawn_at IS NULL
+                        UNION ALL
+                        SELECT 'delivery', c.id, o.name, c.amount, c.currency, '/charges/' || c.id
+                        FROM finance_charge c JOIN organisation_view o ON o.id = c.organisation WHERE c.initiative = :initiative
+                        ORDER BY type, name, id LIMIT :most
+                        """)
+                .param("initiative", initiative)
+                .param("most", DependentRecords.MAX_LISTED)
+                .query((row, n) -> new Dependent(
+                        row.getString("type"),
+                        row.getObject("id", UUID.class),
+                        row.getString("name") + ": " + amounts.of(row.getBigDecimal("amount"), row.getString("currency")),
+                        row.getString("path")))
+                .list();
+    }
+}

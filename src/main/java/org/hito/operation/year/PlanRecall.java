@@ -1,0 +1,36 @@
+package org.hito.operation.year;
+
+import org.hito.audit.Trail;
+import org.hito.council.item.Item;
+import org.hito.council.item.ItemKind;
+import org.hito.council.round.Recallable;
+import org.springframework.stereotype.Component;
+
+/** A yearly plan can be recalled. A yearly report cannot, because its return closes the year. */
+@Component
+class PlanRecall implements Recallable {
+
+    private final YearPapers papers;
+    private final Years years;
+    private final Trail trail;
+
+    PlanRecall(YearPapers papers, Years years, Trail trail) {
+        this.papers = papers;
+        this.years = years;
+        this.trail = trail;
+    }
+
+    @Override
+    public boolean covers(Item item) {
+        return item.kind() == ItemKind.YEAR
+                && papers.ofItem(item.id()).filter(it -> it.kind() == YearPaper.Kind.PLAN).isPresent();
+    }
+
+    @Override
+    public void recalled(Item item, String grounds) {
+        Year year = years.get(papers.ofItem(item.id()).orElseThrow().year());
+        trail.record(YearTrail.of(year, YearRecords.PLAN_RECALLED)
+                .with("item", item.id().toString())
+                .with("grounds", grounds));
+    }
+}

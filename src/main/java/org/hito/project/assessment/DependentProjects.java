@@ -1,0 +1,35 @@
+package org.hito.project.assessment;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.annulment.DependentRecords;
+import org.hito.annulment.DependentRecords.Dependent;
+import org.hito.initiative.InitiativeDependents;
+import org.springframework.core.annotation.Order;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Projects with a gate decision prevent the annulment of their initiative. */
+@Component
+@Order(2)
+class DependentProjects implements InitiativeDependents {
+
+    private final JdbcClient jdbc;
+
+    DependentProjects(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public List<Dependent> of(UUID initiative) {
+        return jdbc.sql(
+                        """
+                        SELECT 'project' AS type, p.id, p.name AS title, '/projects/' || p.id AS path FROM project p
+                        WHERE p.initiative = ? AND EXISTS (SELECT 1 FROM project_decision d WHERE d.project = p.id)
+                        ORDER BY title, p.id LIMIT ?
+                        """)
+                .params(initiative, DependentRecords.MAX_LISTED)
+                .query(Dependent.class)
+                .list();
+    }
+}

@@ -1,0 +1,309 @@
+package org.hito.creation.phase;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.RecordCheck;
+import org.hito.audit.record.LiveTables;
+import org.hito.council.item.Item;
+import org.hito.council.round.CastBallot;
+import org.hito.council.rule.Vote;
+import org.hito.council.session.ConveneSession;
+import org.hito.council.session.SessionMode;
+import org.hito.creation.dossier.FrozenDossiers;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.finance.MoneyScene;
+import org.hito.initiative.MilestoneStatus;
+import org.hito.initiative.Phase;
+import org.hito.platform.MovableClock;
+import org.hito.testing.Api;
+import org.hito.testing.Community;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
+
+/** An initiative is renamed, annulled or marked as a trial, and a submission is recalled. */
+@HitoTest
+class InitiativeMistakesTest {
+
+    private static final Map<String, String> GROUNDS = Map.of("grounds", "Se hizo por error.");
+
+    @Autowired
+    ApplicationContext beans;
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    RecordCheck records;
+
+    @Autowired
+    FrozenDossiers frozen;
+
+    @Autowired
+    LiveTables tables;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    @Autowired
+    MovableClock clock;
+
+    private MoneyScene money;
+    private Api api;
+    private Stage stage;
+    private UUID director;
+    private String page;
+    private String record;
+
+    @BeforeEach
+    void anInitiative() {
+        money = new MoneyScene(beans);
+        api = money.api;
+        stage = money.stage;
+        director = stage.director();
+        page = "/initiatives/" + stage.initiative();
+        record = "/records/initiative/" + stage.initiative();
+    }
+
+    @AfterEach
+    void nothingDiffersFromTheAuditLog() {
+        assertThat(records.findAll())
+                .filteredOn(it -> it.concerns(AuditStream.initiative(stage.initiative())))
+                .isEmpty();
+    }
+
+    @Test
+    void theNameIsCorrectedAfterTheFirstMilestone() {
+        String before = name();
+        scene.workUntilNothingWaits(stage);
+        scene.council(stage, Vote.APPROVE);
+        LocalDate earlier = nextDay();
+        String name = "Cacao " + UUID.randomUUID();
+
+        assertThat(api.page(director, record + "/correct")).contains(before).doesNotContain("plannedM1");
+        correct(403, money.member("PROFESSIONAL"), "name", name);
+        correct(422, director, "name", "");
+        correct(422, director, "opportunity", "Otra oportunidad");
+        correct(200, director, "name", name);
+
+        assertThat(name()).isEqualTo(name);
+        assertThat(api.get(director, "/api" + page + "?at=" + earlier).path("name").asString()).isEqualTo(before);
+        assertThat(frozen.of(stage.initiative()).get(0).content()).contains(before).doesNotContain(name);
+        assertThat(api.get(director, "/api/search?q=" + name).toString()).contains(page);
+        assertThat(api.page(director, page + "/history")).contains(before, name);
+    }
+
+    @Test
+    void aRecalledMilestoneIsCorrectedAndSubmittedAgain() {
+        scene.workUntilNothingWaits(stage);
+        String round = openRound();
+        UUID chair = scene.chair(stage);
+        assertThat(api.page(director, round)).contains(round + "/recall");
+        assertThat(api.page(chair, round)).doesNotContain(round + "/recall");
+        recall(403, chair, round);
+
+        assertThat(recall(200, director, round).path("status").asString()).isEqualTo("WITHDRAWN");
+
+        recall(409, director, round);
+        assertThat(scene.initiative(stage).milestone(Phase.MOBILISATION).status()).isEqualTo(MilestoneStatus.PENDING);
+        assertThat(api.get(chair, "/api/notices").toString()).contains(round, "Ya no hace falta votar");
+        assertThat(api.page(director, page + "/history")).contains("retiró el envío 1");
+        api.page(director, page);
+        api.page(chair, round);
+        nothingDiffersFromTheAuditLog();
+        submitAgainAndApprove();
+    }
+
+    @Test
+    void aMilestoneIsRecalledFromAnAgenda() {
+        scene.workUntilNothingWaits(stage);
+        String round = openRound();
+        UUID session = convene();
+
+        recall(200, director, round);
+
+        assertThat(api.get(director, "/api" + round).path("status").asString()).isEqualTo("WITHDRAWN");
+        assertThat(api.get(scene.chair(stage), "/api/sessions/" + session).toString()).contains("LEFT_OUT");
+        api.page(scene.chair(stage), "/sessions/" + session);
+        assertThat(records.on("/sessions/" + session)).isEmpty();
+        nothingDiffersFromTheAuditLog();
+        submitAgainAndApprove();
+    }
+
+    @Test
+    void anAdjournedMilestoneIsRecalled() {
+        scene.workUntilNothingWaits(stage);
+        String round = openRound();
+        api.call(
+                200,
+                scene.chair(stage),
+                "POST /api" + round + "/adjourn",
+                Map.of("grounds", "Falta un estudio.", "until", money.today.plusDays(20)));
+
+        recall(200, director, round);
+
+        assertThat(scene.waiting(stage)).containsExactly("answer-remarks");
+    }
+
+    @Test
+    void aSubmissionIsNotRecalledOnceSomebodyHasVoted() {
+        scene.workUntilNothingWaits(stage);
+        UUID id = scene.openRound(stage).id();
+        String round = openRound();
+        scene.as(scene.chair(stage), () -> {
+            beans.getBean(CastBallot.class).execute(id, Community.said(Vote.APPROVE));
+            return id;
+        });
+
+        assertThat(recall(409, director, round).path("detail").asString()).contains("ya votó");
+        assertThat(api.page(director, round)).doesNotContain(round + "/recall");
+    }
+
+    @Test
+    void aYearlyPlanIsRecalled() {
+        for (int phase = 0; phase < Phase.values().length; phase++) {
+            scene.workUntilNothingWaits(stage);
+            scene.council(stage, Vote.APPROVE);
+        }
+        scene.workOn(stage, "plan-year");
+
+        recall(200, director, openRound());
+
+        scene.workOn(stage, "plan-year");
+        assertThat(scene.openRound(stage).item().submission()).isEqualTo(2);
+    }
+
+    @Test
+    void anInitiativeIsAnnulledOnceItHasNoMoney() {
+        String id = stage.initiative().toString();
+        UUID auditor = scene.person("auditor", "AUDITOR");
+        String pledge = money.pledge(1_000_000);
+        JsonNode refused = api.call(409, director, "POST /api" + record + "/annul", GROUNDS);
+        assertThat(refused.at("/records/0/id").asString()).isEqualTo(pledge);
+        api.call(200, director, "POST /api/records/contribution/" + pledge + "/annul", GROUNDS);
+        LocalDate earlier = nextDay();
+        api.call(403, money.member("PROFESSIONAL"), "POST /api" + record + "/annul", GROUNDS);
+
+        api.call(200, director, "POST /api" + record + "/annul", GROUNDS);
+
+        assertThat(scene.waiting(stage)).isEmpty();
+        assertThat(jdbc.sql("SELECT id_ FROM act_ru_execution WHERE business_key_ = ?").param(id).query().listOfRows()).isEmpty();
+        for (UUID reader : List.of(director, auditor)) {
+            String list = "/api/initiatives?q=" + name();
+            assertThat(api.get(reader, list).path("items")).isEmpty();
+            assertThat(api.get(reader, list + "&annulled=true").at("/items/0/annulled").asBoolean()).isTrue();
+            assertThat(api.get(reader, "/api/search?q=" + name()).toString()).doesNotContain(id);
+            assertThat(api.page(reader, page)).contains("Anulada");
+            assertIsInNoReport(reader);
+        }
+        assertThat(api.page(director, "/initiatives?annulled=true")).contains(id, "· Anulada");
+        assertThat(api.page(director, page + "?at=" + earlier)).contains(name()).doesNotContain("Anulada");
+        for (String other : List.of("/initiatives", "/cockpit", "/calendar", "/")) {
+            assertThat(api.page(director, other)).as(other).doesNotContain("\"" + page + "\"");
+        }
+        correct(409, director, "name", "Otro nombre");
+        api.call(409, director, "POST /api" + page + "/trial", GROUNDS);
+    }
+
+    @Test
+    void aTrialWithADecisionIsClosedAndLeavesTheReports() {
+        scene.workUntilNothingWaits(stage);
+        String round = openRound();
+        scene.council(stage, Vote.APPROVE);
+        JsonNode refused = api.call(409, director, "POST /api" + record + "/annul", GROUNDS);
+        assertThat(refused.at("/records/0/path").asString()).isEqualTo(round);
+        assertThat(refused.path("detail").asString()).contains("márquela como prueba");
+        assertThat(api.page(director, page)).contains(page + "/trial");
+        assertThat(api.page(director, "/reports")).contains(name());
+
+        JsonNode marked = api.call(200, director, "POST /api" + page + "/trial", GROUNDS);
+
+        assertThat(marked.path("status").asString()).isEqualTo("CLOSED");
+        assertThat(marked.path("trial").asBoolean()).isTrue();
+        assertThat(api.page(director, "/initiatives")).contains(name(), "De prueba");
+        assertThat(api.page(director, page)).doesNotContain(page + "/trial");
+        assertThat(api.get(scene.chair(stage), "/api/notices").toString()).contains("«" + name() + "» como prueba");
+        assertIsInNoReport(director);
+        assertIsInNoReport(scene.person("auditor", "AUDITOR"));
+    }
+
+    @Test
+    void anExclusionWithoutItsAuditEntryIsDetected() {
+        String update = "UPDATE initiative SET exclusion = ? WHERE id = ?";
+        jdbc.sql(update).params("TRIAL", stage.initiative()).update();
+
+        assertThat(records.on(page)).isNotEmpty();
+
+        jdbc.sql(update).param(null).param(stage.initiative()).update();
+    }
+
+    private void assertIsInNoReport(UUID reader) {
+        assertThat(api.page(reader, "/reports")).doesNotContain(name());
+        assertThat(tables.all()).isNotEmpty().allSatisfy(table -> {
+            String path = "/api/tables/" + table.name() + ".json?initiative=" + stage.initiative();
+            assertThat(api.get(reader, path).toString()).as(table.name()).doesNotContain(name());
+        });
+    }
+
+    private void submitAgainAndApprove() {
+        assertThat(scene.waiting(stage)).containsExactly("answer-remarks");
+        assertThat(api.page(director, "/tasks/" + scene.open(stage).get(0).id())).contains("El envío se retiró");
+        scene.work(stage, data -> data.putArray("reopen").add("formulate-hypothesis"));
+        scene.workUntilNothingWaits(stage);
+        assertThat(scene.openRound(stage).item().submission()).isEqualTo(2);
+        scene.council(stage, Vote.APPROVE);
+        assertThat(scene.initiative(stage).phase()).isEqualTo(Phase.STRATEGY);
+    }
+
+    private UUID convene() {
+        Item item = scene.openRound(stage).item();
+        ConveneSession.Plan plan = new ConveneSession.Plan(
+                item.body(),
+                money.member("SECRETARY"),
+                clock.instant().plus(Duration.ofDays(30)),
+                60,
+                SessionMode.IN_PERSON,
+                "Sala 1",
+                "Correo",
+                List.of(item.id()),
+                List.of());
+        return scene.as(scene.chair(stage), () -> beans.getBean(ConveneSession.class).execute(plan));
+    }
+
+    /** Moves the clock, and returns the day that has ended. */
+    private LocalDate nextDay() {
+        clock.moveTo(clock.instant().plus(Duration.ofDays(1)));
+        return money.today;
+    }
+
+    private String name() {
+        return scene.initiative(stage).name();
+    }
+
+    private String openRound() {
+        return "/rounds/" + scene.openRound(stage).id();
+    }
+
+    private JsonNode recall(int status, UUID user, String round) {
+        return api.call(status, user, "POST /api" + round + "/recall", GROUNDS);
+    }
+
+    private void correct(int status, UUID user, String field, String value) {
+        api.call(
+                status,
+                user,
+                "POST /api" + record + "/correct",
+                Map.of("data", Map.of(field, value), "grounds", "Estaba mal escrito."));
+    }
+}
