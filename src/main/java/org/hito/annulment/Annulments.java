@@ -127,6 +127,13 @@ public class Annulments {
                 .optional();
     }
 
+    /** The types under which a record with this id was annulled. */
+    List<String> types(UUID id) {
+        return jdbc.sql("SELECT type FROM annulment WHERE record = ?").param(id).query(String.class).list().stream()
+                .map(String::valueOf)
+                .toList();
+    }
+
     /** The annulment of the record that this one corrects. */
     public Optional<Annulment> replacedBy(UUID id) {
         return jdbc.sql("SELECT *, record AS id FROM annulment WHERE replaced_by = ?")

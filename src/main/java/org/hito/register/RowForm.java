@@ -1,5 +1,6 @@
 package org.hito.register;
 
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +11,6 @@ import org.hito.form.FieldType;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
 import org.hito.form.FormSchema;
-import org.hito.organisation.register.Plain;
 import org.hito.platform.Ids;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -31,7 +31,7 @@ final class RowForm {
         columnsByKey.forEach((key, column) -> {
             JsonNode value = row.columns().path(column);
             if (value.isNumber()) {
-                answers.put(key, Plain.number(value.decimalValue()));
+                answers.put(key, new BigDecimal(value.decimalValue().stripTrailingZeros().toPlainString()));
             } else if (value.isArray() || !value.asString("").isEmpty()) {
                 answers.set(key, value);
             }

@@ -11,28 +11,36 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.hito.audit.RecordCheck;
+import org.hito.audit.record.Aspect;
 import org.hito.audit.record.LiveTables;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.RecordTypes;
 import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
 import org.hito.testing.Answer;
+import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.MessageSource;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.test.web.servlet.MockMvc;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Enters, corrects and annuls a record of every type, and finds everything as it was before. */
@@ -65,14 +73,18 @@ class EveryRecordTypeTest {
     @Autowired
     LiveTables tables;
 
-    static Stream<Named<RecordSample>> samples() throws ClassNotFoundException {
+    private static List<RecordSample> allSamples() throws ClassNotFoundException {
         ClassPathScanningCandidateComponentProvider scanner = new ClassPathScanningCandidateComponentProvider(false);
         scanner.addIncludeFilter(new AssignableTypeFilter(RecordSample.class));
         List<RecordSample> samples = new ArrayList<>();
         for (BeanDefinition found : scanner.findCandidateComponents("org.hito")) {
             samples.add((RecordSample) BeanUtils.instantiateClass(Class.forName(found.getBeanClassName())));
         }
-        return samples.stream()
+        return samples;
+    }
+
+    static Stream<Named<RecordSample>> samples() throws ClassNotFoundException {
+        return allSamples().stream()
                 .filter(it -> it.type().matches(System.getProperty("record.type", ".*")))
                 .sorted(Comparator.comparing(RecordSample::type))
                 .map(it -> Named.of(it.type(), it));
@@ -82,7 +94,7 @@ class EveryRecordTypeTest {
     @MethodSource("samples")
     void aMistakeLeavesNoTraceButItsHistory(RecordSample sample) {
         MoneyScene scene = new MoneyScene(beans);
-        UUID director = scene.stage.director();
+        UUID user = sample.user(scene);
         UUID auditor = community.person("auditor", "AUDITOR");
         UUID stranger = creation.registered().director();
         RecordSample.Mistake mistake = sample.prepare(scene);
@@ -90,17 +102,17 @@ class EveryRecordTypeTest {
 
         String entered = mistake.enter().get();
         Instant then = clock.instant();
-        String id = mistake.correction().isEmpty() ? entered : correct(scene, sample.type(), entered, mistake);
+        String id = mistake.correction().isEmpty() ? entered : correct(user, sample.type(), entered, mistake);
         String path = "/records/" + sample.type() + "/" + id;
-        assertThat(read(director, path)).contains(path + "/annul");
+        assertThat(read(user, path)).contains(path + "/annul");
         read(auditor, path);
         send(sample.strangerStatus(), stranger, path + "/annul", Map.of("grounds", GROUNDS));
-        send(422, director, path + "/annul", Map.of("grounds", " "));
-        send(200, director, path + "/annul", Map.of("grounds", GROUNDS));
-        send(409, director, path + "/annul", Map.of("grounds", GROUNDS));
+        send(422, user, path + "/annul", Map.of("grounds", " "));
+        send(200, user, path + "/annul", Map.of("grounds", GROUNDS));
+        send(409, user, path + "/annul", Map.of("grounds", GROUNDS));
 
         assertThat(figures(scene, sample, mistake, auditor)).containsExactlyEntriesOf(before);
-        assertThat(read(director, path)).contains(GROUNDS).doesNotContain(path + "/annul");
+        assertThat(read(user, path)).contains(GROUNDS).doesNotContain(path + "/annul");
         assertThat(read(auditor, "/api" + path)).contains(GROUNDS);
         UnaryOperator<String> page = mistake.page();
         if (page != null) {
@@ -109,14 +121,39 @@ class EveryRecordTypeTest {
         assertThat(check.findAll()).isEmpty();
     }
 
-    private String correct(MoneyScene scene, String type, String entered, RecordSample.Mistake mistake) {
-        UUID director = scene.stage.director();
+    @Test
+    void everyTypeThatCanBeAnnulledHasASampleAndItsTexts(@Autowired AnyRecords records, @Autowired MessageSource messages)
+            throws ClassNotFoundException {
+        List<String> types = records.types().stream().map(Annullable::type).toList();
+
+        assertThat(allSamples()).extracting(RecordSample::type).containsExactlyInAnyOrderElementsOf(types);
+        assertThat(types).isNotEmpty().allSatisfy(it -> {
+            assertThat(messages.getMessage("record-type." + it, null, null, Locale.ENGLISH)).as(it).isNotBlank();
+            assertThat(messages.getMessage("annul.effect." + it, null, null, Locale.ENGLISH)).as(it).isNotBlank();
+        });
+    }
+
+    @Test
+    void everyOtherTypeSaysWhatToDoInstead(@Autowired RecordTypes declared) {
+        JsonNode listed = new Api(mvc, as).get(community.person("auditor", "AUDITOR"), "/api/record-types").path("items");
+        List<String> names = listed.findValuesAsString("name");
+
+        assertThat(declared.all())
+                .filteredOn(it -> it.first(Aspect.Table.class).isPresent() && it.first(Aspect.Amended.class).isEmpty())
+                .extracting(RecordType::name)
+                .as("types that need amendable(...), an Annullable bean or the text remedy.<name>")
+                .isNotEmpty()
+                .isSubsetOf(names);
+        assertThat(listed).allMatch(it -> it.path("annullable").asBoolean() != it.hasNonNull("reason"));
+    }
+
+    private String correct(UUID user, String type, String entered, RecordSample.Mistake mistake) {
         String path = "/records/" + type + "/" + entered + "/correct";
-        assertThat(read(director, path)).contains("correctionGrounds");
-        String answer = send(200, director, path, Map.of("data", mistake.correction(), "grounds", GROUNDS));
+        assertThat(read(user, path)).contains("correctionGrounds");
+        String answer = send(200, user, path, Map.of("data", mistake.correction(), "grounds", GROUNDS));
         String id = JsonPath.read(answer, "$.id");
-        assertThat(read(director, "/records/" + type + "/" + id)).contains(mistake.right());
-        send(409, director, "/records/" + type + "/" + id + "/correct", Map.of("data", mistake.correction(), "grounds", GROUNDS));
+        assertThat(read(user, "/records/" + type + "/" + id)).contains(mistake.right());
+        send(409, user, "/records/" + type + "/" + id + "/correct", Map.of("data", mistake.correction(), "grounds", GROUNDS));
         assertThat(check.findAll()).isEmpty();
         return id;
     }

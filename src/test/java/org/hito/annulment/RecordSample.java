@@ -2,6 +2,7 @@ package org.hito.annulment;
 
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.hito.finance.MoneyScene;
@@ -40,5 +41,10 @@ public interface RecordSample {
     /** What the director of another initiative gets for an annulment. It is 403 if that person may read the record. */
     default int strangerStatus() {
         return 404;
+    }
+
+    /** Who corrects and annuls the record. */
+    default UUID user(MoneyScene scene) {
+        return scene.stage.director();
     }
 }

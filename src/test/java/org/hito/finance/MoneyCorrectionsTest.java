@@ -8,7 +8,6 @@ import java.util.UUID;
 import org.hito.audit.Difference;
 import org.hito.creation.phase.CreationScene;
 import org.hito.organisation.register.ActorKind;
-import org.hito.organisation.register.KnownFirm;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +16,6 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Receipts, expenses, payments and pledges are corrected and annulled, within the limits of receipts and gates. */
 @HitoTest
@@ -169,7 +167,7 @@ class MoneyCorrectionsTest {
 
     @Test
     void aPaymentIsCorrectedAndAnnulled() {
-        String charge = charge();
+        String charge = money.charge();
         List<String> file = List.of(beans.getBean(CreationScene.class).upload(money.stage));
         String wrong = money.submit(
                         200,
@@ -271,31 +269,5 @@ class MoneyCorrectionsTest {
     private JsonNode table(String name) {
         return money.get("/api/tables/" + name + ".json?initiative=" + money.stage.initiative())
                 .path("items");
-    }
-
-    private String charge() {
-        String name = "Deudora " + UUID.randomUUID();
-        JsonNode data = JsonMapper.shared().readTree("{\"name\":\"" + name + "\"," + KnownFirm.JSON + "}");
-        String firm =
-                money.post(201, "/api/actors", Map.of("data", data)).path("id").asString();
-        String service = money.submit(
-                        201,
-                        "/api/services",
-                        Map.of(
-                                "initiative", money.stage.initiative(),
-                                "name", "Auditoría",
-                                "line", "QUALITY",
-                                "charging", "CHARGED",
-                                "price", 1000,
-                                "currency", "COP",
-                                "description", "En planta"))
-                .path("id")
-                .asString();
-        return money.submit(
-                        201,
-                        "/api/service-deliveries",
-                        Map.of("service", service, "firm", firm, "day", money.today, "notes", "Informe"))
-                .path("id")
-                .asString();
     }
 }

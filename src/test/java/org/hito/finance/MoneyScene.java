@@ -34,6 +34,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** An initiative whose money a test enters through the REST API, as its director. */
 public final class MoneyScene {
@@ -258,5 +259,32 @@ public final class MoneyScene {
 
     public <T> T bean(Class<T> type) {
         return beans.getBean(type);
+    }
+
+    /** A delivery for which a firm owes 1,000 pesos. */
+    public String charge() {
+        String name = "Deudora " + UUID.randomUUID();
+        JsonNode data = JsonMapper.shared().readTree("{\"name\":\"" + name + "\"," + KnownFirm.JSON + "}");
+        String firm =
+                post(201, "/api/actors", Map.of("data", data)).path("id").asString();
+        String service = submit(
+                        201,
+                        "/api/services",
+                        Map.of(
+                                "initiative", stage.initiative(),
+                                "name", "Auditoría",
+                                "line", "QUALITY",
+                                "charging", "CHARGED",
+                                "price", 1000,
+                                "currency", "COP",
+                                "description", "En planta"))
+                .path("id")
+                .asString();
+        return submit(
+                        201,
+                        "/api/service-deliveries",
+                        Map.of("service", service, "firm", firm, "day", today, "notes", "Informe"))
+                .path("id")
+                .asString();
     }
 }

@@ -342,11 +342,13 @@ public final class RecordType<T> {
     /** The same for the rows of a part. */
     public RecordType<T> amendable(Amendable records) {
         String path = "/records/" + records.name() + "/{record}";
+        PublishedEvents published = PublishedEvents.of(records.name(), path, "record=" + Amendable.RECORD)
+                .on("corrected", records.corrected())
+                .on("annulled", records.annulled());
+        // The link of an annulment opens only for the team, whoever read the record before.
         return with(new Aspect.Amended(records))
                 .events(records.corrected(), records.annulled())
-                .with(PublishedEvents.of(records.name(), path, "record=" + Amendable.RECORD)
-                        .on("corrected", records.corrected())
-                        .on("annulled", records.annulled()));
+                .with(published.visibleToTeam());
     }
 
     /**

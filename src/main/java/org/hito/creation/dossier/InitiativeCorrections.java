@@ -52,6 +52,11 @@ class InitiativeCorrections implements Correctable<Initiative> {
     }
 
     @Override
+    public String pagePattern() {
+        return "/initiatives/{id}";
+    }
+
+    @Override
     public Permission permission(Initiative initiative) {
         return access.permission(initiative, TeamRole.DIRECTOR);
     }

@@ -142,6 +142,11 @@ class EntryCorrections implements Correctable<LedgerEntry> {
     }
 
     @Override
+    public String pagePattern() {
+        return "/movements/{id}";
+    }
+
+    @Override
     public String page(LedgerEntry entry) {
         return entry.page();
     }

@@ -100,6 +100,11 @@ class PledgeCorrections implements Correctable<Contribution> {
     }
 
     @Override
+    public String pagePattern() {
+        return "/contributions/{id}";
+    }
+
+    @Override
     public String page(Contribution pledge) {
         return pledge.page();
     }

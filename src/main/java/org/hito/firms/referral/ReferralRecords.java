@@ -1,5 +1,6 @@
 package org.hito.firms.referral;
 
+import java.time.LocalDate;
 import java.util.List;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.PageContent;
@@ -7,6 +8,13 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.form.FieldError;
+import org.hito.initiative.TeamAccess;
+import org.hito.register.Register;
+import org.hito.register.Registers;
+import org.hito.register.StoredRow;
+import org.hito.workflow.task.Answers;
+import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
 /** Declares referrals, which are as confidential as needs. */
@@ -43,6 +51,7 @@ class ReferralRecords implements RecordDeclaration {
                     .date("decidedOn", "it.decided_on")
                     .decimal("amount", "it.amount"))
             .events(RECORDED, UPDATED)
+            .amendable("referral", "business.referral-corrected", "business.referral-annulled")
             .identifiedBy("referral", Referral::id)
             .audited("need", "need", Referral::need)
             .audited("institution", "institution", Referral::institution)
@@ -52,6 +61,26 @@ class ReferralRecords implements RecordDeclaration {
             .audited("referralDecidedOn", "decided_on", Referral::decidedOn)
             .audited("amount", "amount", Referral::amount)
             .recordedBy("person");
+
+    /** The outcome has a command of its own. */
+    @Bean
+    static Register referralRegister(Registers registers, TeamAccess team) {
+        return registers
+                .of("referral")
+                .titledBy("it.institution")
+                .listedOn("/needs/{it.need}")
+                .writableBy(row -> team.permission(row.initiative()))
+                .form("refer-need", "institution", "referredOn", "notes")
+                .checkedBy(ReferralRecords::notAfterOutcome);
+    }
+
+    private static List<FieldError> notAfterOutcome(StoredRow row, Answers answers) {
+        String decided = row.text("decided_on");
+        return answers.day("referredOn").stream()
+                .filter(it -> !decided.isEmpty() && it.isAfter(LocalDate.parse(decided)))
+                .map(it -> FieldError.notAfter("referredOn", LocalDate.parse(decided)))
+                .toList();
+    }
 
     @Override
     public List<RecordType<?>> recordTypes() {

@@ -11,6 +11,8 @@ import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.Rows;
 import org.hito.platform.SearchWords;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -42,6 +44,14 @@ public class Correspondence implements SubjectLoader<FiledLetter> {
                 .optional()
                 .filter(it -> access.mayRead(LetterRecords.TYPE, it.initiative()))
                 .orElseThrow(() -> new NotFound(NOT_FOUND)));
+    }
+
+    /** For the list page. */
+    public SqlSource<FiledLetter> source(UUID initiative) {
+        access.requireRead(LetterRecords.TYPE, initiative);
+        return SqlSource.of(jdbc, "SELECT * FROM operation_letter WHERE initiative = :initiative", ROW)
+                .param("initiative", initiative)
+                .descending(SortKey.date("day"), SortKey.text("number"));
     }
 
     /** The letters that contain all search terms, the newest first. */

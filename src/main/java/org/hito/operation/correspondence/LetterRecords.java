@@ -6,6 +6,11 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.initiative.InitiativeLocks;
+import org.hito.initiative.TeamAccess;
+import org.hito.register.Register;
+import org.hito.register.Registers;
+import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
 /** Declares letters. */
@@ -36,6 +41,7 @@ class LetterRecords implements RecordDeclaration {
                     .code("direction", "it.direction", "LetterDirection", FiledLetter.LetterDirection.values())
                     .date("date", "it.day"))
             .events(FILED, CORRECTED, ANNULLED)
+            .amendable("letter", "operation.letter-amended", "operation.letter-removed")
             .identifiedBy("letter", FiledLetter::id)
             .audited("letterDirection", "direction", FiledLetter::direction)
             .audited("letterNumber", "number", FiledLetter::number)
@@ -45,6 +51,25 @@ class LetterRecords implements RecordDeclaration {
             .auditedFiles("documents", "files", FiledLetter::files)
             .audited("letterAnnulled", "annulled", FiledLetter::annulled)
             .recordedBy("person");
+
+    /** The title is the number, which {@link LetterRegister} does not give again after an annulment. */
+    @Bean
+    static Register letterCorrections(Registers registers, TeamAccess team, LetterRegister numbers, InitiativeLocks locks) {
+        return registers
+                .of("letter")
+                .titledBy("it.number")
+                .shownOn("/letters/{it.id}")
+                .listedOn("/initiatives/{it.initiative}/letters")
+                .writableBy(row -> team.memberPermission(row.initiative()))
+                .lockedBy(row -> locks.lock(row.initiative()))
+                .form("file-letter", "direction", "number", "day", "party", "subject", "files")
+                .checkedBy((row, answers) -> numbers.duplicateNumber(row.id(), row.initiative(), answers))
+                .beforeSave((row, columns) -> {
+                    if (!columns.hasNonNull("number")) {
+                        columns.put("number", row.text("number"));
+                    }
+                });
+    }
 
     @Override
     public List<RecordType<?>> recordTypes() {

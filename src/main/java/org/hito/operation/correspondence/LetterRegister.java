@@ -19,6 +19,13 @@ import org.springframework.stereotype.Component;
 @Component
 class LetterRegister {
 
+    /** An annulled letter keeps its number in both directions. */
+    private static final String USED =
+            """
+            SELECT id, initiative, direction, number FROM operation_letter
+            UNION ALL SELECT record, initiative, NULL, title FROM annulment WHERE type = 'letter'
+            """;
+
     private final JdbcClient jdbc;
     private final InitiativeLocks locks;
     private final CurrentActor actor;
@@ -53,9 +60,9 @@ class LetterRegister {
                 .single();
     }
 
-    private List<FieldError> duplicateNumber(UUID id, UUID initiative, Answers answers) {
+    List<FieldError> duplicateNumber(UUID id, UUID initiative, Answers answers) {
         return jdbc.sql(
-                        "SELECT 1 FROM operation_letter WHERE initiative = ? AND id <> ? AND direction = ? AND upper(number) = upper(?)")
+                        "SELECT 1 FROM (%s) used WHERE initiative = ? AND id <> ? AND coalesce(direction = ?, true) AND upper(number) = upper(?) LIMIT 1".formatted(USED))
                 .params(
                         initiative,
                         id,
@@ -70,7 +77,7 @@ class LetterRegister {
         String prefix = (form.direction() == LetterDirection.INCOMING ? "E-" : "S-")
                 + form.day().getYear() + "-";
         BigInteger next = jdbc.sql(
-                        "SELECT coalesce(max(substring(upper(number), ?)::numeric), 0) + 1 FROM operation_letter WHERE initiative = ?")
+                        "SELECT coalesce(max(substring(upper(number), ?)::numeric), 0) + 1 FROM (%s) used WHERE initiative = ?".formatted(USED))
                 .params("^" + prefix + "([0-9]+)$", initiative)
                 .query(BigInteger.class)
                 .single();

@@ -11,6 +11,9 @@ import org.hito.audit.record.Searchable;
 import org.hito.operation.goal.GoalLinks.GoalLink;
 import org.hito.operation.year.YearRecords;
 import org.hito.project.register.ProjectAccess;
+import org.hito.register.Register;
+import org.hito.register.Registers;
+import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
 /** Declares regional goals and the links to them. */
@@ -37,6 +40,7 @@ class GoalRecords implements RecordDeclaration {
                     .visibleIf(scope -> "true"))
             .liveTable("goals")
             .events(ADDED, EDITED, RETIRED, RESTORED)
+            .amendable("goal", "operation.goal-corrected", "operation.goal-annulled")
             .identifiedBy("regionalGoal", Goal::id)
             .audited("goalCode", "code", Goal::code)
             .audited("goalTitle", "title", Goal::title)
@@ -76,6 +80,21 @@ class GoalRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 GOALS.linkedBy("regionalGoal", 100, id -> goals.get(id.toString())), LINKS.liveTable(linkTable()));
+    }
+
+    @Bean
+    static Register goalRegister(Registers registers, Goals goals) {
+        return registers
+                .of("goal")
+                .ownedBy("NULL")
+                .titledBy("it.code || ' · ' || it.title")
+                .shownOn("/goals/{it.id}")
+                .listedOn("/goals")
+                .writableBy(row -> goals.permission())
+                .lockedBy(row -> goals.lockList())
+                .form("define-goal", "code", "title", "source", "reference")
+                .checkedBy((row, answers) -> goals.codeInUse(row.id(), answers))
+                .beforeAnnul(row -> goals.requireNeverLinked(row.id()));
     }
 
     private LiveTable linkTable() {

@@ -107,6 +107,13 @@ public class Goals implements SubjectLoader<Goal> {
         return goal;
     }
 
+    /** A link that was removed stays in the history of its initiative, and so does its goal. */
+    void requireNeverLinked(UUID goal) {
+        if (jdbc.sql("SELECT EXISTS (SELECT 1 FROM operation_goal_link WHERE goal = ?)").param(goal).query(Boolean.class).single()) {
+            throw StateMoved.slip("problem.goal-linked");
+        }
+    }
+
     /** Changes run one at a time, because the codes and the limit concern the whole list. */
     void lockList() {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('operation.goals'))")

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import org.hito.platform.NotFound;
 import org.hito.platform.PastMoment;
 import org.hito.platform.web.Moments;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -26,10 +27,12 @@ public class Past {
 
     private final JdbcClient jdbc;
     private final Moments moments;
+    private final ObjectProvider<AnnulledRecords> annulled;
     private final TransactionTemplate reading;
     private final TransactionTemplate aside;
 
-    Past(JdbcClient jdbc, Moments moments, PlatformTransactionManager transactions) {
+    Past(JdbcClient jdbc, Moments moments, PlatformTransactionManager transactions, ObjectProvider<AnnulledRecords> annulled) {
+        this.annulled = annulled;
         this.jdbc = jdbc;
         this.moments = moments;
         reading = new TransactionTemplate(transactions);
@@ -120,7 +123,20 @@ public class Past {
 
     /** The same of a thing that is known by its id and refused as of any day to whoever may not see it today. */
     public <T> T there(String table, UUID id, Supplier<T> work) {
-        return there(table, "id", id, () -> ifOpenNow(work));
+        return there(table, "id", id, () -> ifOpenNow(id, work));
+    }
+
+    private <T> T ifOpenNow(UUID id, Supplier<T> work) {
+        if (PastMoment.read() != null) {
+            try {
+                now(work);
+            } catch (NotFound missing) {
+                if (!now(() -> annulled.stream().anyMatch(it -> it.isReadable(id)))) {
+                    throw missing;
+                }
+            }
+        }
+        return work.get();
     }
 
     private Optional<Instant> first(String table, String key, UUID id) {

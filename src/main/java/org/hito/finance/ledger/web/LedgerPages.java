@@ -146,9 +146,6 @@ class LedgerPages {
                         .map(PersonView::displayName)
                         .findFirst()
                         .orElse(null));
-        model.addAttribute(
-                "mayCorrect",
-                !entry.annulled() && team.memberPermission(entry.initiative()).isGranted());
         return "finance/entry";
     }
 }

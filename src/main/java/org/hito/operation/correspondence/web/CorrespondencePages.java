@@ -12,15 +12,14 @@ import org.hito.operation.correspondence.Correspondence;
 import org.hito.operation.correspondence.FileLetter;
 import org.hito.operation.correspondence.FiledLetter;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.hito.platform.web.ListExport;
-import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestParam;
 
 /** Shows the correspondence of an initiative. */
 @Controller
@@ -31,18 +30,20 @@ class CorrespondencePages {
     private final InitiativeFrames frames;
     private final Documents documents;
     private final Commands commands;
+    private final Lists lists;
 
     CorrespondencePages(
             Correspondence letters,
             InitiativeAccess access,
             InitiativeFrames frames,
             Documents documents,
-            Commands commands) {
+            Commands commands, Lists lists) {
         this.letters = letters;
         this.access = access;
         this.frames = frames;
         this.documents = documents;
         this.commands = commands;
+        this.lists = lists;
     }
 
     @Bean
@@ -52,23 +53,25 @@ class CorrespondencePages {
     }
 
     @GetMapping("/initiatives/{id}/letters")
-    String all(
-            @PathVariable String id,
-            @RequestParam(defaultValue = "") String q,
-            @RequestParam(required = false) @Nullable String after,
-            Model model) {
+    String all(@PathVariable String id, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
-        model.addAttribute("letters", letters.of(initiative.id(), q, after, PageLimit.DEFAULT));
-        model.addAttribute("q", q);
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("mayFile", commands.permits(FileLetter.class, initiative));
-        ListExport.offer(model, "letters", next -> letters.of(initiative.id(), q, next, PageLimit.MAX))
-                .column("number", FiledLetter::number)
-                .column("kind", FiledLetter::direction)
-                .column("date", FiledLetter::day)
-                .column("letter-party", FiledLetter::party)
-                .column("topic", FiledLetter::subject)
-                .column("letter-annulled", FiledLetter::annulled);
+        boolean mayFile = commands.permits(FileLetter.class, initiative);
+        model.addAttribute("mayFile", mayFile);
+        RecordList<FiledLetter> list = lists.of("letters", letters.source(initiative.id()));
+        list.text("number", FiledLetter::number).heading("entry.data.letterNumber").sql("number").searched();
+        list.label("kind", FiledLetter.LetterDirection.class, FiledLetter::direction).sql("direction").filter();
+        list.date("date", FiledLetter::day).sql("day").filter();
+        list.text("letter-party", FiledLetter::party).sql("party").searched();
+        list.text("topic", FiledLetter::subject)
+                .heading("entry.data.letterSubject")
+                .sql("subject")
+                .searched()
+                .title()
+                .link(it -> "/letters/" + it.id())
+                .note(it -> it.annulled() ? ListExport.text("entry.data.letterAnnulled") : null);
+        list.flag("letter-annulled", FiledLetter::annulled).exportOnly();
+        list.records("letter", initiative.id(), FiledLetter::id).writable(mayFile).empty("letters.none").addTo(model);
         return "operation/letters";
     }
 
@@ -78,7 +81,7 @@ class CorrespondencePages {
         model.addAttribute("it", letter);
         model.addAttribute("files", documents.views(letter.initiative(), letter.files()));
         model.addAttribute("initiative", frames.of(letter.initiative()));
-        model.addAttribute("mayCorrect", commands.permits(CorrectLetter.class, letter));
+        model.addAttribute("mayRestore", letter.annulled() && commands.permits(CorrectLetter.class, letter));
         return "operation/letter";
     }
 }

@@ -1,0 +1,23 @@
+package org.hito.annulment;
+
+import java.util.UUID;
+import org.hito.platform.past.AnnulledRecords;
+import org.springframework.stereotype.Component;
+
+/** Opens the past of an annulled record to those who may read its annulment. */
+@Component
+class ReadableAnnulments implements AnnulledRecords {
+
+    private final Annulments annulments;
+    private final AnyRecords records;
+
+    ReadableAnnulments(Annulments annulments, AnyRecords records) {
+        this.annulments = annulments;
+        this.records = records;
+    }
+
+    @Override
+    public boolean isReadable(UUID id) {
+        return annulments.types(id).stream().anyMatch(type -> records.find(type, id).isPresent());
+    }
+}

@@ -1,0 +1,39 @@
+package org.hito.creation.phase;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.hito.annulment.RecordSample;
+import org.hito.creation.registration.RegisterInitiativeStart;
+import org.hito.finance.MoneyScene;
+import org.hito.form.SchemaClient;
+import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.TaskForms;
+import tools.jackson.databind.node.ObjectNode;
+
+/** A second initiative of the same director, registered with the wrong name. */
+class InitiativeSample implements RecordSample {
+
+    @Override
+    public String type() {
+        return "initiative";
+    }
+
+    @Override
+    public Mistake prepare(MoneyScene scene) {
+        FormCommands commands = scene.bean(FormCommands.class);
+        CreationScene creation = scene.bean(CreationScene.class);
+        Supplier<String> enter = () -> creation.as(scene.stage.director(), () -> {
+            TaskForms.Handed form = creation.inTransaction(() -> commands.form(RegisterInitiativeStart.class, null));
+            ObjectNode data = new SchemaClient("").answer(form.schema(), form.initial()).put("name", "Cacao de ensayo");
+            return commands.submit(RegisterInitiativeStart.class, (UUID) null, data).id().toString();
+        });
+        return new Mistake(enter, Map.of("name", "Cacao fino"), id -> "/initiatives/" + id, "Cacao de ensayo", "Cacao fino");
+    }
+
+    @Override
+    public List<String> unchanged(MoneyScene scene) {
+        return List.of("/api/initiatives");
+    }
+}

@@ -1,0 +1,20 @@
+package org.hito.finance;
+
+import java.util.Map;
+import org.hito.annulment.RecordSample;
+
+/** A year that was closed too early. */
+class ClosedYearSample implements RecordSample {
+
+    @Override
+    public String type() {
+        return "closed-year";
+    }
+
+    @Override
+    public Mistake prepare(MoneyScene scene) {
+        Map<String, Object> year = Map.of("year", scene.today.getYear() - 1);
+        return new Mistake(
+                () -> scene.post(201, scene.path() + "/closed-years", year).path("id").asString(), Map.of(), null, "cierre", "cerrado");
+    }
+}

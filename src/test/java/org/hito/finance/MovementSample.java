@@ -1,0 +1,30 @@
+package org.hito.finance;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.annulment.RecordSample;
+
+/** A receipt with the wrong concept and amount. */
+class MovementSample implements RecordSample {
+
+    @Override
+    public String type() {
+        return "movement";
+    }
+
+    @Override
+    public Mistake prepare(MoneyScene scene) {
+        String pledge = scene.pledge(80_000_000);
+        return new Mistake(
+                () -> scene.receive(pledge, 45_000_000, "concept", "Giro equivocado"),
+                Map.of("amount", 4_500_000, "concept", "Giro correcto"),
+                id -> "/movements/" + id,
+                "Giro equivocado",
+                "Giro correcto");
+    }
+
+    @Override
+    public List<String> unchanged(MoneyScene scene) {
+        return List.of(scene.path() + "/movements", scene.path() + "/funding");
+    }
+}

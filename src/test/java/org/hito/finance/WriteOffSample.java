@@ -1,0 +1,30 @@
+package org.hito.finance;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.annulment.RecordSample;
+
+/** A write-off of money that is still expected. */
+class WriteOffSample implements RecordSample {
+
+    @Override
+    public String type() {
+        return "write-off";
+    }
+
+    @Override
+    public Mistake prepare(MoneyScene scene) {
+        String pledge = scene.pledge(9_000_000);
+        return new Mistake(
+                () -> scene.writeOff(200, pledge, 1_234_000).at("/changes/0/id").asString(),
+                Map.of(),
+                id -> "/contributions/" + pledge,
+                "1.234.000",
+                "7.766.000");
+    }
+
+    @Override
+    public List<String> unchanged(MoneyScene scene) {
+        return List.of(scene.path() + "/funding");
+    }
+}

@@ -1,0 +1,34 @@
+package org.hito.firms.referral;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.annulment.RecordSample;
+import org.hito.finance.MoneyScene;
+
+/** A referral to the wrong bank, which made its need count as answered. */
+class ReferralSample implements RecordSample {
+
+    @Override
+    public String type() {
+        return "referral";
+    }
+
+    @Override
+    public Mistake prepare(MoneyScene scene) {
+        Map<String, Object> need = Map.of(
+                "firm", scene.firm("Telares"), "what", "Capital de trabajo", "area", "FINANCE", "source", "VISIT", "saidOn", scene.today);
+        String page = "/needs/" + scene.submit(201, scene.path() + "/needs", need).path("id").asString();
+        Map<String, Object> referral = Map.of("institution", "Banco del Norte", "referredOn", scene.today);
+        return new Mistake(
+                () -> scene.submit(201, "/api" + page + "/referrals", referral).path("id").asString(),
+                Map.of("institution", "Banco del Valle", "notes", "Llevar balances"),
+                id -> page,
+                "Banco del Norte",
+                "Banco del Valle");
+    }
+
+    @Override
+    public List<String> unchanged(MoneyScene scene) {
+        return List.of(scene.path() + "/needs");
+    }
+}

@@ -1,0 +1,43 @@
+package org.hito.operation.goal;
+
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.annulment.RecordSample;
+import org.hito.creation.phase.CreationScene;
+import org.hito.finance.MoneyScene;
+
+/** A regional goal with the wrong title. It belongs to no initiative. */
+class GoalSample implements RecordSample {
+
+    @Override
+    public String type() {
+        return "goal";
+    }
+
+    @Override
+    public Mistake prepare(MoneyScene scene) {
+        Map<String, Object> goal = Map.of("code", "M-9", "title", "Triplicar patentes", "source", "DEVELOPMENT_PLAN", "reference", "Cap. 2");
+        return new Mistake(
+                () -> scene.api.call(201, user(scene), "POST /api/goals", Map.of("data", goal)).path("id").asString(),
+                Map.of("title", "Duplicar patentes", "reference", ""),
+                id -> "/goals/" + id,
+                "Triplicar patentes",
+                "Duplicar patentes");
+    }
+
+    @Override
+    public List<String> unchanged(MoneyScene scene) {
+        return List.of("/api/goals");
+    }
+
+    @Override
+    public UUID user(MoneyScene scene) {
+        return scene.bean(CreationScene.class).chair(scene.stage);
+    }
+
+    @Override
+    public int strangerStatus() {
+        return 403;
+    }
+}

@@ -1,0 +1,23 @@
+package org.hito.statement.web;
+
+import java.util.Map;
+import org.hito.annulment.RecordSample;
+import org.hito.finance.MoneyScene;
+import tools.jackson.databind.JsonNode;
+
+/** A statement that was issued too early. */
+class StatementSample implements RecordSample {
+
+    @Override
+    public String type() {
+        return "statement";
+    }
+
+    @Override
+    public Mistake prepare(MoneyScene scene) {
+        JsonNode funder = scene.organisation("ACADEMIA");
+        scene.pledge(9_000, "contributor", funder.path("name").asString());
+        String path = "/api/actors/" + funder.path("id").asString() + "/statements";
+        return new Mistake(() -> scene.post(201, path, Map.of()).path("id").asString(), Map.of(), null, "estado", "cuenta");
+    }
+}
