@@ -11,6 +11,8 @@ import org.hito.initiative.Team;
 import org.hito.organisation.register.OrganisationLocks;
 import org.hito.platform.Cursor;
 import org.hito.platform.Rows;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -103,6 +105,14 @@ class DeliveryTable {
                 ? query
                 : query.param("at", Timestamp.from(before.instant(0))).param("id", before.id(1));
         return query.query(ROW).list();
+    }
+
+    /** The deliveries of a service that the current user may read, the latest first. */
+    SqlSource<ServiceDelivery> source(UUID service) {
+        return SqlSource.of(jdbc, SELECT + " WHERE d.service = :service AND " + InitiativeAccess.SEEN + READABLE, ROW)
+                .bind(access::bind)
+                .param("service", service)
+                .descending(SortKey.time("recorded_at"));
     }
 
     void add(ServiceDelivery it) {

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.Cursor;
 import org.hito.platform.Rows;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -45,6 +47,12 @@ class ServiceTable {
                 .param(initiatives.toArray(UUID[]::new))
                 .query(ROW)
                 .list();
+    }
+
+    SqlSource<ClusterService> source(Collection<UUID> initiatives) {
+        return SqlSource.of(jdbc, SELECT + " WHERE s.initiative = ANY (:initiatives)", ROW)
+                .param("initiatives", initiatives.toArray(UUID[]::new))
+                .ascending(SortKey.text("name"));
     }
 
     /** By name, a page and one row more. */

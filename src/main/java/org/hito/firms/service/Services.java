@@ -9,6 +9,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
+import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -72,6 +73,20 @@ public class Services implements SubjectLoader<ClusterService> {
     public PageOf<ServiceOverride> overrides(@Nullable UUID initiative, @Nullable String after, int limit) {
         List<ServiceOverride> rows = overrides.page(seen(initiative), Cursor.parse(after, 2), limit + 1);
         return PageOf.cut(rows, limit, it -> Cursor.of(it.requestedAt(), it.id()));
+    }
+
+    /**
+     * For the list page, by name.
+     *
+     * @param initiative null for all that the user sees
+     */
+    public SqlSource<ClusterService> source(@Nullable UUID initiative) {
+        return services.source(seen(initiative));
+    }
+
+    /** For the page of a service, the newest first. */
+    public SqlSource<ServiceDelivery> deliveriesOf(ClusterService service) {
+        return deliveries.source(service.id());
     }
 
     public ClusterService get(UUID id) {

@@ -81,7 +81,8 @@ final class ListTable<T> {
                 notes,
                 style(column, row, blank),
                 fragment == null ? null : fragment[0],
-                fragment == null ? null : fragment[1]);
+                // Without the percent sign, a name such as "details" would also select HTML elements.
+                fragment == null ? null : "%" + fragment[1]);
     }
 
     private List<String> notes(Column<T> column, T row) {

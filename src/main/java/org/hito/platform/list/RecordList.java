@@ -31,7 +31,8 @@ public final class RecordList<T> {
     String caption;
     ListView.Empty empty = new ListView.Empty(null, "list.none", null);
     Predicate<T> selectable = row -> true;
-    @Nullable Function<T, ?> id;
+    Predicate<T> exportedRows = row -> true;
+    @Nullable Function<T, ? extends @Nullable Object> id;
     @Nullable RecordType recordType;
     boolean writable;
     boolean exported = true;
@@ -99,6 +100,15 @@ public final class RecordList<T> {
         return added;
     }
 
+    /** A last column with a row's own buttons, which this fragment draws. */
+    public Column<T> buttons(String templateAndFragment) {
+        return text("buttons", row -> null)
+                .heading("list.buttons")
+                .drawnBy(templateAndFragment)
+                .pageOnly()
+                .unsorted();
+    }
+
     /** Shows a filter that the handler has already applied to the source. */
     public RecordList<T> filter(PageFilter filter) {
         pageFilters.add(filter);
@@ -110,13 +120,13 @@ public final class RecordList<T> {
      *
      * @param initiative null for a list across initiatives
      */
-    public RecordList<T> records(String type, @Nullable UUID initiative, Function<T, ?> rowId) {
+    public RecordList<T> records(String type, @Nullable UUID initiative, Function<T, ? extends @Nullable Object> rowId) {
         recordType = new RecordType(type, initiative);
         return ids(rowId);
     }
 
     /** Identifies the rows for {@link #action}, if they are not {@link #records}. */
-    public RecordList<T> ids(Function<T, ?> rowId) {
+    public RecordList<T> ids(Function<T, ? extends @Nullable Object> rowId) {
         id = rowId;
         return this;
     }
@@ -165,6 +175,12 @@ public final class RecordList<T> {
 
     public RecordList<T> withoutExport() {
         exported = false;
+        return this;
+    }
+
+    /** Leaves rows out of the export that the page shows only as context. */
+    public RecordList<T> exportedRows(Predicate<T> rows) {
+        exportedRows = rows;
         return this;
     }
 

@@ -5,16 +5,19 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.UUID;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Series;
 import org.hito.results.measurement.Measurement;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A baseline or a measurement, as a table tells them one after the other.
  *
+ * @param id of a measurement; null for a baseline
  * @param kind what it is
  */
-public record ToldValue(Kind kind, LocalDate on, BigDecimal value, String source, List<String> evidence) {
+public record ToldValue(@Nullable UUID id, Kind kind, LocalDate on, BigDecimal value, String source, List<String> evidence) {
 
     /** EARLIER was measured from the baseline before, although another one held on that day already. */
     public enum Kind {
@@ -32,11 +35,12 @@ public record ToldValue(Kind kind, LocalDate on, BigDecimal value, String source
             Baseline baseline = series.baseline();
             if (baseline != null) {
                 Kind kind = series.number() == 1 ? Kind.BASELINE : Kind.ANOTHER_BASELINE;
-                told.add(new ToldValue(kind, baseline.on(), baseline.value(), baseline.source(), List.of()));
+                told.add(new ToldValue(null, kind, baseline.on(), baseline.value(), baseline.source(), List.of()));
             }
             measurements.stream()
                     .filter(it -> it.series() == series.number())
                     .map(it -> new ToldValue(
+                            it.id(),
                             it.on().isAfter(end) ? Kind.EARLIER : Kind.MEASURED,
                             it.on(),
                             it.value(),

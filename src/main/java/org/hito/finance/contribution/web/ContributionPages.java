@@ -10,9 +10,11 @@ import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ProjectsFunded;
+import org.hito.finance.contribution.web.ContributionJson.MovementJson;
 import org.hito.finance.ledger.Movement;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -29,18 +31,20 @@ class ContributionPages {
     private final Documents documents;
     private final Annulments annulments;
     private final TeamAccess team;
+    private final Lists lists;
 
     ContributionPages(
             ContributionViews views,
             ProjectsFunded projects,
             Documents documents,
             Annulments annulments,
-            TeamAccess team) {
+            TeamAccess team, Lists lists) {
         this.views = views;
         this.projects = projects;
         this.documents = documents;
         this.annulments = annulments;
         this.team = team;
+        this.lists = lists;
     }
 
     @GetMapping
@@ -61,20 +65,35 @@ class ContributionPages {
                 "mayCorrect",
                 !told.annulled() && team.permission(contribution.initiative()).isGranted());
         model.addAttribute("stopped", projects.frozen(contribution).orElse(null));
-        ListExport.offer(
-                        model,
-                        "movements",
-                        Objects.requireNonNullElse(told.movements(), List.<ContributionJson.MovementJson>of()))
-                .column("date", it -> it.day())
-                .column("description", it -> it.concept())
-                .column("payee", it -> it.payee())
-                .column("received", it -> it.kind() == Movement.Kind.RECEIVED ? it.amount() : null)
-                .column("spent", it -> it.kind() == Movement.Kind.SPENT ? it.amount() : null)
-                .column("currency", it -> told.currency())
-                .column("contractNumber", it -> it.contractNumber())
-                .column("invoiceNumber", it -> it.invoiceNumber())
-                .column("budgetLine", it -> it.budgetLine());
+        movements(told).addTo(model);
         return "actor/contribution";
+    }
+
+    private RecordList<MovementJson> movements(ContributionJson told) {
+        RecordList<MovementJson> list =
+                lists.of("movements", Objects.requireNonNullElse(told.movements(), List.<MovementJson>of()));
+        list.date("date", MovementJson::day).filter();
+        list.text("description", MovementJson::concept)
+                .title()
+                .heading("funding.concept")
+                .searched()
+                .link(it -> "/movements/" + it.id())
+                .drawnBy("actor/contribution :: details");
+        list.text("payee", MovementJson::payee).searched().exportOnly();
+        list.money("received", it -> it.kind() == Movement.Kind.RECEIVED ? it.amount() : null, it -> told.currency())
+                .total();
+        list.money("spent", it -> it.kind() == Movement.Kind.SPENT ? it.amount() : null, it -> told.currency())
+                .total();
+        list.text("currency", it -> told.currency()).exportOnly();
+        list.text("contractNumber", MovementJson::contractNumber).searched().exportOnly();
+        list.text("invoiceNumber", MovementJson::invoiceNumber).searched().exportOnly();
+        list.text("budgetLine", MovementJson::budgetLine).searched().exportOnly();
+        list.text("evidence", MovementJson::evidence)
+                .heading("funding.evidence")
+                .drawnBy("actor/contribution :: evidence")
+                .unsorted()
+                .pageOnly();
+        return list.empty("funding.movements.none");
     }
 
     private static Stream<String> contributionFiles(ContributionJson told) {

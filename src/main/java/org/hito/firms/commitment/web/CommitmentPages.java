@@ -4,11 +4,15 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.firms.commitment.CheckCommitments;
+import org.hito.firms.commitment.CommitmentStanding;
 import org.hito.firms.commitment.Commitments;
 import org.hito.firms.commitment.FollowedCommitment;
 import org.hito.initiative.InitiativeFrames;
+import org.hito.organisation.register.CommitmentKind;
 import org.hito.platform.Ids;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -21,28 +25,46 @@ class CommitmentPages {
     private final Commitments commitments;
     private final InitiativeFrames frames;
     private final Commands commands;
+    private final Lists lists;
 
-    CommitmentPages(Commitments commitments, InitiativeFrames frames, Commands commands) {
+    CommitmentPages(Commitments commitments, InitiativeFrames frames, Commands commands, Lists lists) {
         this.commitments = commitments;
         this.frames = frames;
         this.commands = commands;
+        this.lists = lists;
     }
 
     @GetMapping("/initiatives/{id}/commitments")
     String all(@PathVariable String id, Model model) {
         UUID initiative = Ids.ofInitiative(id);
         List<FollowedCommitment> all = commitments.of(initiative);
-        model.addAttribute("all", all);
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("records", !all.isEmpty() && commands.permits(CheckCommitments.class, all.get(0)));
-        ListExport.offer(model, "commitments", all)
-                .column("organisation", it -> it.by().name())
-                .column("description", it -> it.commitment().description())
-                .column("hours", it -> it.commitment().hoursPerMonth())
-                .column("amount", it -> it.commitment().amount())
-                .column("currency", it -> it.commitment().currency())
-                .column("until", it -> it.commitment().until())
-                .column("status", it -> it.standing());
+        RecordList<FollowedCommitment> list = lists.of("commitments", all);
+        Column<FollowedCommitment> organisation = list.text(
+                        "organisation", it -> it.by().name())
+                .searched()
+                .link(it -> "/actors/" + it.by().id())
+                .drawnBy("business/commitments :: anchor");
+        list.text("description", it -> it.commitment().description())
+                .searched()
+                .unsorted()
+                .below(organisation);
+        list.number("hours", it -> it.commitment().hoursPerMonth()).exportOnly();
+        list.number("amount", it -> it.commitment().amount()).exportOnly();
+        list.text("currency", it -> it.commitment().currency()).exportOnly();
+        list.date("until", it -> it.commitment().until()).exportOnly();
+        list.label("kind", CommitmentKind.class, it -> it.commitment().kind())
+                .heading("commitment.promised")
+                .filter()
+                .drawnBy("business/commitments :: promise")
+                .pageOnly();
+        list.status("status", CommitmentStanding.class, FollowedCommitment::standing)
+                .filter()
+                .drawnBy("business/commitments :: result");
+        if (!all.isEmpty() && commands.permits(CheckCommitments.class, all.get(0))) {
+            list.buttons("business/commitments :: record");
+        }
+        list.empty("heart-handshake", "commitment.none", "commitment.none.text").addTo(model);
         return "business/commitments";
     }
 }

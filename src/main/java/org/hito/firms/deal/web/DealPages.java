@@ -1,8 +1,8 @@
 package org.hito.firms.deal.web;
 
-import java.util.List;
 import org.hito.command.Commands;
 import org.hito.firms.deal.Deal;
+import org.hito.firms.deal.DealChannel;
 import org.hito.firms.deal.Deals;
 import org.hito.firms.deal.Party;
 import org.hito.firms.deal.RecordDirectDeal;
@@ -10,15 +10,13 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
-import org.hito.platform.web.ListExport;
-import org.jspecify.annotations.Nullable;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestParam;
 
 /** Shows all deals of an initiative, with their totals. */
 @Controller
@@ -28,30 +26,44 @@ class DealPages {
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final Commands commands;
+    private final Lists lists;
 
-    DealPages(Deals deals, InitiativeAccess access, InitiativeFrames frames, Commands commands) {
+    DealPages(Deals deals, InitiativeAccess access, InitiativeFrames frames, Commands commands, Lists lists) {
         this.deals = deals;
         this.access = access;
         this.frames = frames;
         this.commands = commands;
+        this.lists = lists;
     }
 
     @GetMapping("/initiatives/{id}/deals")
-    String all(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
+    String all(@PathVariable String id, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
-        List<Deal> all = deals.ofInitiative(initiative.id());
-        model.addAttribute("deals", PageOf.of(all, after, PageLimit.DEFAULT, Deal::id));
-        model.addAttribute("totals", Deals.totals(all));
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("mayRecord", commands.permits(RecordDirectDeal.class, initiative));
-        ListExport.offer(model, "deals", all)
-                .column("date", Deal::day)
-                .column("firm", it -> it.seller().name())
-                .column("deal-buyer", Deal::buyer, Party::name)
-                .column("description", Deal::what)
-                .column("deal-channel", Deal::channel)
-                .column("amount", Deal::amount)
-                .column("currency", Deal::currency);
+        boolean mayRecord = commands.permits(RecordDirectDeal.class, initiative);
+        model.addAttribute("mayRecord", mayRecord);
+        RecordList<Deal> list = lists.of("deals", deals.ofInitiative(initiative.id()));
+        list.date("date", Deal::day).filter();
+        Column<Deal> seller = list.text("firm", it -> it.seller().name())
+                .title()
+                .heading("encounter.seller")
+                .searched()
+                .link(it -> "/actors/" + it.seller().id());
+        list.text("deal-buyer", Deal::buyer, Party::name).searched().ifAbsent("encounter.buyer.untold");
+        list.text("description", Deal::what)
+                .searched()
+                .ifAbsent("encounter.sold.told")
+                .below(seller);
+        list.label("deal-channel", DealChannel.class, Deal::channel)
+                .filter("channel")
+                .link(it -> it.encounter() == null ? null : "/encounters/" + it.encounter())
+                .note(Deal::encounterName);
+        list.money("amount", Deal::amount, Deal::currency).total();
+        list.text("currency", Deal::currency).exportOnly();
+        if (mayRecord) {
+            list.buttons("business/deals :: correct");
+        }
+        list.empty("deals.none").addTo(model);
         return "business/deals";
     }
 }

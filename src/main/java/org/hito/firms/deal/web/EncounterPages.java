@@ -1,5 +1,6 @@
 package org.hito.firms.deal.web;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ import org.hito.firms.encounter.ChangeEncounter;
 import org.hito.firms.encounter.ConveneEncounter;
 import org.hito.firms.encounter.Encounter;
 import org.hito.firms.encounter.EncounterChanges;
+import org.hito.firms.encounter.EncounterKind;
 import org.hito.firms.encounter.Encounters;
 import org.hito.firms.encounter.Guest;
 import org.hito.firms.encounter.GuestAnswer;
@@ -24,7 +26,9 @@ import org.hito.firms.encounter.PlanMeetings;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.hito.workflow.task.MyTasks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -45,6 +49,7 @@ class EncounterPages {
     private final InitiativeFrames frames;
     private final Initiatives initiatives;
     private final Commands commands;
+    private final Lists lists;
 
     EncounterPages(
             Encounters encounters,
@@ -54,7 +59,7 @@ class EncounterPages {
             MyTasks tasks,
             InitiativeFrames frames,
             Initiatives initiatives,
-            Commands commands) {
+            Commands commands, Lists lists) {
         this.encounters = encounters;
         this.changes = changes;
         this.deals = deals;
@@ -63,6 +68,7 @@ class EncounterPages {
         this.frames = frames;
         this.initiatives = initiatives;
         this.commands = commands;
+        this.lists = lists;
     }
 
     @GetMapping("/initiatives/{id}/encounters")
@@ -72,22 +78,41 @@ class EncounterPages {
         ResultsBy chosen = EncounterApi.by(by);
         List<Row> rows = results.of(initiative, chosen);
         model.addAttribute("initiative", frames.of(initiative));
-        model.addAttribute("ahead", all.stream().filter(encounters::awaited).toList());
-        model.addAttribute(
-                "over", all.stream().filter(it -> !encounters.awaited(it)).toList());
         model.addAttribute("records", commands.permits(ConveneEncounter.class, initiatives.get(initiative)));
         model.addAttribute("by", chosen);
         model.addAttribute("kinds", ResultsBy.values());
         model.addAttribute("results", rows);
         model.addAttribute("currencies", currencies(rows));
-        ListExport.offer(model, "events", all)
-                .column("name", it -> it.name())
-                .column("kind", it -> it.kind())
-                .column("place", it -> it.place())
-                .column("start", it -> it.firstDay())
-                .column("end", it -> it.lastDay())
-                .column("status", it -> ListExport.text("status." + encounters.standing(it)));
+        list(all).addTo(model);
         return "business/encounters";
+    }
+
+    /** The values of {@link Encounters#standing}, in the order in which an event passes through them. */
+    enum EventStanding {
+        CALLED,
+        UNDER_WAY,
+        OVER,
+        TOOK_PLACE,
+        CALLED_OFF
+    }
+
+    /** Upcoming events come first. */
+    private RecordList<Encounter> list(List<Encounter> all) {
+        RecordList<Encounter> list = lists.of(
+                "events",
+                all.stream()
+                        .sorted(Comparator.comparing(it -> !encounters.awaited(it)))
+                        .toList());
+        Column<Encounter> name =
+                list.text("name", Encounter::name).searched().link(it -> "/encounters/" + it.id());
+        list.label("kind", EncounterKind.class, Encounter::kind).filter().below(name);
+        list.text("place", Encounter::place).searched();
+        list.date("start", Encounter::firstDay).filter();
+        list.date("end", Encounter::lastDay).exportOnly();
+        list.status("status", EventStanding.class, it -> EventStanding.valueOf(encounters.standing(it)))
+                .filter()
+                .drawnBy("business/encounters :: standing");
+        return list.empty("calendar-event", "encounter.none", "encounter.none.text");
     }
 
     /** Each has a picture of its own, since nothing is converted; the rows that have none of it are left out. */

@@ -7,14 +7,18 @@ import java.util.stream.Collectors;
 import org.hito.command.Commands;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
+import org.hito.firms.need.Need;
 import org.hito.firms.network.FirmNetwork;
 import org.hito.firms.network.FirmNetworks;
 import org.hito.firms.network.FoundNetwork;
+import org.hito.firms.network.NetworkEventKind;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.Ids;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -30,6 +34,7 @@ class FirmNetworkPages {
     private final InitiativeAccess access;
     private final Commands commands;
     private final Participation participation;
+    private final Lists lists;
 
     FirmNetworkPages(
             FirmNetworks networks,
@@ -37,32 +42,46 @@ class FirmNetworkPages {
             Documents documents,
             InitiativeAccess access,
             Commands commands,
-            Participation participation) {
+            Participation participation, Lists lists) {
         this.networks = networks;
         this.frames = frames;
         this.documents = documents;
         this.access = access;
         this.commands = commands;
         this.participation = participation;
+        this.lists = lists;
     }
 
     @GetMapping("/initiatives/{id}/networks")
     String all(@PathVariable String id, Model model) {
         UUID initiative = Ids.ofInitiative(id);
         List<FirmNetwork> all = networks.of(initiative);
-        model.addAttribute("all", all);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute(
                 "records",
                 commands.permits(FoundNetwork.class, access.visible(initiative))
                         && (!all.isEmpty() || !participation.options(initiative).isEmpty()));
-        ListExport.offer(model, "networks", all)
-                .column("name", it -> it.name())
-                .column("purpose", it -> it.purpose())
-                .column("start", it -> it.foundedOn())
-                .column("firms", it -> it.current().size())
-                .column("active", it -> it.standing() == FirmNetwork.Standing.ACTIVE)
-                .column("business", it -> it.moved());
+        RecordList<FirmNetwork> list = lists.of("networks", all);
+        Column<FirmNetwork> name = list.text("name", FirmNetwork::name)
+                .heading("firm-network.name")
+                .searched()
+                .link(it -> "/networks/" + it.id())
+                .drawnBy("business/networks :: standing");
+        list.text("purpose", FirmNetwork::purpose).searched().unsorted().below(name);
+        list.date("start", FirmNetwork::foundedOn).exportOnly();
+        list.number("firms", it -> it.current().size()).heading("firm-network.members");
+        list.flag("active", it -> it.standing() == FirmNetwork.Standing.ACTIVE)
+                .filter()
+                .exportOnly();
+        list.date("latest", it -> it.events().isEmpty() ? null : it.events().get(0).day())
+                .heading("firm-network.last")
+                .ifAbsent("firm-network.nothing-yet")
+                .note(it -> it.events().isEmpty() ? null : it.events().get(0).kind())
+                .pageOnly();
+        list.money("business", FirmNetwork::moved, it -> "COP")
+                .heading("firm-network.moved")
+                .total();
+        list.empty("users-group", "firm-network.none", "firm-network.none.text").addTo(model);
         return "business/networks";
     }
 
@@ -76,7 +95,26 @@ class FirmNetworkPages {
         model.addAttribute("it", network);
         model.addAttribute("evidence", evidence);
         model.addAttribute("initiative", frames.of(network.initiative()));
-        model.addAttribute("may", commands.may(network));
+        List<String> may = commands.may(network);
+        model.addAttribute("may", may);
+        events(network).writable(may.contains("record")).addTo(model);
         return "business/network";
+    }
+
+    private RecordList<FirmNetwork.Event> events(FirmNetwork network) {
+        RecordList<FirmNetwork.Event> list = lists.of("events", network.events());
+        list.label("kind", NetworkEventKind.class, FirmNetwork.Event::kind)
+                .filter()
+                .drawnBy("business/network :: details");
+        list.date("date", FirmNetwork.Event::day).filter();
+        list.text("description", FirmNetwork.Event::words).searched().exportOnly();
+        list.text("firms", it -> it.firms().stream().map(Need.Firm::name).toList())
+                .searched()
+                .unsorted()
+                .drawnBy("business/network :: firms");
+        list.money("amount", FirmNetwork.Event::amount, it -> "COP").total();
+        return list.records("event", network.initiative(), FirmNetwork.Event::id)
+                .caption("firm-network.done")
+                .empty("firm-network.done.none");
     }
 }

@@ -1,13 +1,16 @@
 package org.hito.firms.service.web;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.Commands;
 import org.hito.finance.receivable.ChargeList;
 import org.hito.firms.service.Charging;
 import org.hito.firms.service.ClusterService;
 import org.hito.firms.service.OnceInAWindow;
+import org.hito.firms.service.Price;
 import org.hito.firms.service.RegisterService;
+import org.hito.firms.service.ServiceDelivery;
 import org.hito.firms.service.ServiceLine;
 import org.hito.firms.service.Services;
 import org.hito.initiative.Initiative;
@@ -16,16 +19,16 @@ import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.OwnInitiatives;
-import org.hito.platform.Constants;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestParam;
 
 /** The catalogue of services, of the community and of an initiative, and a service with whom it was given to. */
 @Controller
@@ -40,6 +43,7 @@ class ServicePages {
     private final Initiatives initiatives;
     private final InitiativeFrames frames;
     private final Commands commands;
+    private final Lists lists;
 
     ServicePages(
             Services services,
@@ -48,7 +52,7 @@ class ServicePages {
             InitiativeAccess access,
             Initiatives initiatives,
             InitiativeFrames frames,
-            Commands commands) {
+            Commands commands, Lists lists) {
         this.services = services;
         this.charges = charges;
         this.window = window;
@@ -56,74 +60,99 @@ class ServicePages {
         this.initiatives = initiatives;
         this.frames = frames;
         this.commands = commands;
+        this.lists = lists;
     }
 
     @GetMapping("/services")
-    String all(
-            @RequestParam(defaultValue = "") String line,
-            @RequestParam(defaultValue = "") String charging,
-            @RequestParam(required = false) @Nullable String after,
-            Model model) {
-        return list(null, line, charging, after, model);
+    String all(Model model) {
+        return list(null, false, model);
     }
 
     @GetMapping("/initiatives/{id}/services")
-    String ofInitiative(
-            @PathVariable String id,
-            @RequestParam(defaultValue = "") String line,
-            @RequestParam(defaultValue = "") String charging,
-            @RequestParam(required = false) @Nullable String after,
-            Model model) {
+    String ofInitiative(@PathVariable String id, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         model.addAttribute("shown", frames.of(initiative));
-        model.addAttribute("recorded", registers(initiative));
+        boolean mayRecord = registers(initiative);
+        model.addAttribute("recorded", mayRecord);
         model.addAttribute(
                 "owed",
                 charges.page(new ChargeList.Filter(initiative.id(), null, ChargeList.OPEN), null, PageLimit.DEFAULT));
-        return list(initiative.id(), line, charging, after, model);
+        return list(initiative.id(), mayRecord, model);
     }
 
-    private String list(@Nullable UUID initiative, String line, String charging, @Nullable String after, Model model) {
-        Services.Filter filter = new Services.Filter(
-                initiative,
-                Constants.ifNamed(ServiceLine.values(), line),
-                Constants.ifNamed(Charging.values(), charging));
-        model.addAttribute("page", services.page(filter, after, PageLimit.DEFAULT));
-        model.addAttribute("line", line);
-        model.addAttribute("charging", charging);
-        model.addAttribute("lines", ServiceLine.values());
-        model.addAttribute("chargings", Charging.values());
+    private String list(@Nullable UUID initiative, boolean mayRecord, Model model) {
         model.addAttribute("months", window.months());
-        ListExport.offer(model, "services", next -> services.page(filter, next, PageLimit.MAX))
-                .column("name", it -> it.name())
-                .column("initiative", it -> it.initiativeName())
-                .column("line", it -> it.line())
-                .column("kind", it -> it.charging())
-                .column("price", it -> it.price())
-                .column("currency", it -> it.currency())
-                .column("deliveries", it -> it.deliveries())
-                .column("retired", it -> it.retiredAt());
+        RecordList<ClusterService> list = lists.of("services", services.source(initiative));
+        Column<ClusterService> name = list.text("name", ClusterService::name)
+                .heading("delivery.service")
+                .sql("name")
+                .searched()
+                .link(it -> "/services/" + it.id())
+                .drawnBy("actor/services :: retired");
+        list.text("initiative", ClusterService::initiativeName)
+                .sql("initiative_name")
+                .below(name);
+        list.label("line", ServiceLine.class, ClusterService::line).sql("line").filter();
+        Column<ClusterService> charging = list.label("kind", Charging.class, ClusterService::charging)
+                .heading("delivery.charging")
+                .sql("charging")
+                .filter("charging");
+        list.money("price", ClusterService::price, it -> Objects.toString(it.currency(), ""))
+                .sql("price")
+                .below(charging);
+        list.text("currency", ClusterService::currency).exportOnly();
+        list.number("deliveries", ClusterService::deliveries).sql("deliveries");
+        list.time("retired", ClusterService::retiredAt).exportOnly();
+        list.records("service", initiative, ClusterService::id)
+                .writable(mayRecord)
+                .empty("heart-handshake", "delivery.empty.title", "delivery.empty.text")
+                .addTo(model);
         return LIST;
     }
 
     @GetMapping("/services/{id}")
-    String service(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
+    String service(@PathVariable String id, Model model) {
         ClusterService service = find(id);
         model.addAttribute("service", service);
-        Services.Given given = new Services.Given(null, service.id(), null, null);
-        model.addAttribute("page", services.deliveries(given, after, PageLimit.DEFAULT));
         model.addAttribute("overrides", services.overrides(service));
         model.addAttribute("months", window.months());
         Initiative initiative = initiatives.get(service.initiative());
-        model.addAttribute("recorded", registers(initiative));
+        boolean mayRecord = registers(initiative);
+        model.addAttribute("recorded", mayRecord);
         model.addAttribute("over", initiative.status() == InitiativeStatus.CLOSED);
-        ListExport.offer(model, "deliveries", next -> services.deliveries(given, next, PageLimit.MAX))
-                .column("firm", it -> it.firm())
-                .column("date", it -> it.day())
-                .column("price", it -> it.price(), it -> it.amount())
-                .column("currency", it -> it.price(), it -> it.currency())
-                .column("notes", it -> it.notes());
+        deliveries(service).writable(mayRecord).addTo(model);
         return "actor/service";
+    }
+
+    private RecordList<ServiceDelivery> deliveries(ClusterService service) {
+        RecordList<ServiceDelivery> list = lists.of("deliveries", services.deliveriesOf(service));
+        list.text("firm", ServiceDelivery::firm)
+                .sql("firm")
+                .searched()
+                .link(it -> "/actors/" + it.organisation());
+        list.date("date", ServiceDelivery::day)
+                .title()
+                .sql("day")
+                .filter()
+                .drawnBy("actor/service :: override");
+        Column<ServiceDelivery> price = list.money(
+                        "price",
+                        it -> it.price() == null ? null : it.price().amount(),
+                        it -> it.price() == null ? "" : it.price().currency())
+                .sql("price_amount")
+                .link(it -> "/charges/" + it.id());
+        if (service.free()) {
+            price.exportOnly();
+        } else {
+            price.total("price_currency");
+        }
+        list.text("currency", ServiceDelivery::price, Price::currency).exportOnly();
+        list.text("notes", ServiceDelivery::notes)
+                .heading("delivery.notes")
+                .sql("notes")
+                .searched();
+        return list.records("delivery", service.initiative(), ServiceDelivery::id)
+                .empty(service.deliveries() > 0 ? "delivery.deliveries.restricted" : "delivery.deliveries.none");
     }
 
     /** Whoever may register a service may also deliver and retire one. */

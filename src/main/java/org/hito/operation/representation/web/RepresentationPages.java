@@ -11,8 +11,10 @@ import org.hito.operation.representation.ChangeRepresentation;
 import org.hito.operation.representation.ReadRepresentations;
 import org.hito.operation.representation.RecordRepresentation;
 import org.hito.operation.representation.Representation;
+import org.hito.operation.representation.RepresentationOutcome;
 import org.hito.platform.Ids;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -28,6 +30,7 @@ class RepresentationPages {
     private final People people;
     private final InitiativeAccess access;
     private final Commands commands;
+    private final Lists lists;
 
     RepresentationPages(
             ReadRepresentations read,
@@ -35,26 +38,33 @@ class RepresentationPages {
             Documents documents,
             People people,
             InitiativeAccess access,
-            Commands commands) {
+            Commands commands, Lists lists) {
         this.read = read;
         this.frames = frames;
         this.documents = documents;
         this.people = people;
         this.access = access;
         this.commands = commands;
+        this.lists = lists;
     }
 
     @GetMapping("/initiatives/{id}/representation")
     String all(@PathVariable String id, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
-        var all = read.of(initiative.id());
-        model.addAttribute("all", all);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("records", commands.permits(RecordRepresentation.class, initiative));
-        ListExport.offer(model, "representation", all)
-                .column("topic", it -> it.topic())
-                .column("forum", it -> it.forum())
-                .column("outcome", it -> it.outcome());
+        RecordList<Representation> list = lists.of("representation", read.of(initiative.id()));
+        list.text("topic", Representation::topic).searched().link(it -> "/representations/" + it.id());
+        list.text("forum", Representation::forum).searched();
+        list.label("outcome", RepresentationOutcome.class, Representation::outcome)
+                .filter()
+                .drawnBy("operation/representations :: outcome");
+        boolean open = initiative.status().open();
+        list.empty(
+                        "building-bank",
+                        open ? "representation.none" : "representation.never",
+                        open ? "representation.none.text" : "representation.never.text")
+                .addTo(model);
         return "operation/representations";
     }
 

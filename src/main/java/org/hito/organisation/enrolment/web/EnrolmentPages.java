@@ -9,12 +9,15 @@ import org.hito.initiative.InitiativeFrame;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.organisation.enrolment.ApplyRegionChanges;
 import org.hito.organisation.enrolment.Enrolment;
+import org.hito.organisation.enrolment.EnrolmentStatus;
 import org.hito.organisation.enrolment.Enrolments;
 import org.hito.organisation.enrolment.RegionChanges;
 import org.hito.organisation.enrolment.RegionSetting;
 import org.hito.organisation.enrolment.RequestEnrolment;
+import org.hito.organisation.register.ChainLink;
 import org.hito.platform.Ids;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -31,6 +34,7 @@ class EnrolmentPages {
     private final Commands commands;
     private final RegionChanges regionChanges;
     private final RegionSetting region;
+    private final Lists lists;
 
     EnrolmentPages(
             Enrolments enrolments,
@@ -39,7 +43,7 @@ class EnrolmentPages {
             InitiativeFrames frames,
             Commands commands,
             RegionChanges regionChanges,
-            RegionSetting region) {
+            RegionSetting region, Lists lists) {
         this.enrolments = enrolments;
         this.views = views;
         this.access = access;
@@ -47,6 +51,7 @@ class EnrolmentPages {
         this.commands = commands;
         this.regionChanges = regionChanges;
         this.region = region;
+        this.lists = lists;
     }
 
     @GetMapping("/initiatives/{id}/enrolments")
@@ -55,7 +60,6 @@ class EnrolmentPages {
         List<Enrolment> stored = enrolments.of(initiative);
         List<EnrolmentView> all = stored.stream().map(views::view).toList();
         model.addAttribute("municipalities", region.explaining(stored));
-        model.addAttribute("enrolments", all);
         Initiative visible = access.visible(initiative);
         InitiativeFrame shown = frames.of(visible);
         model.addAttribute("shown", shown);
@@ -63,12 +67,21 @@ class EnrolmentPages {
         model.addAttribute(
                 "regionChanges",
                 commands.permits(ApplyRegionChanges.class, visible) ? regionChanges.of(initiative) : List.of());
-        ListExport.offer(model, "participants", all)
-                .column("firm", it -> it.firm().name())
-                .column("chain-link", it -> it.chainLink())
-                .column("date", it -> it.requestedAt())
-                .column("status", it -> it.standing())
-                .column("notes", it -> it.grounds());
+        RecordList<EnrolmentView> list = lists.of("participants", all);
+        list.text("firm", it -> it.firm().name())
+                .searched()
+                .link(it -> "/actors/" + it.firm().id())
+                .note(EnrolmentView::why);
+        list.label("chain-link", ChainLink.class, EnrolmentView::chainLink).filter();
+        list.time("date", it -> it.requestedAt().toInstant())
+                .heading("actor.enrolment.asked")
+                .drawnBy("actor/enrolments :: requested");
+        list.status("status", EnrolmentStatus.class, EnrolmentView::standing)
+                .filter()
+                .drawnBy("actor/enrolments :: standing");
+        list.text("notes", EnrolmentView::grounds).exportOnly();
+        list.empty("building", "actor.enrolment.none.title", "actor.enrolment.none.text")
+                .addTo(model);
         return "actor/enrolments";
     }
 }

@@ -1,21 +1,18 @@
 package org.hito.project.paper.web;
 
-import java.util.List;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.hito.project.paper.ProjectPaper;
 import org.hito.project.paper.ReadPapers;
 import org.hito.project.paper.ReadProject;
 import org.hito.project.register.Project;
 import org.hito.project.register.ProjectAccess;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestParam;
 
 /** What there is to read about a project. */
 @Controller
@@ -24,25 +21,39 @@ class ProjectDocumentPages {
     private final ProjectAccess access;
     private final ReadProject read;
     private final ReadPapers papers;
+    private final Lists lists;
 
-    ProjectDocumentPages(ProjectAccess access, ReadProject read, ReadPapers papers) {
+    ProjectDocumentPages(ProjectAccess access, ReadProject read, ReadPapers papers, Lists lists) {
         this.access = access;
         this.read = read;
         this.papers = papers;
+        this.lists = lists;
     }
 
     @GetMapping("/projects/{id}/documents")
-    String list(@PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
+    String list(@PathVariable String id, Model model) {
         Project project = access.visible(Ids.of(id, "problem.project-not-found"));
         model.addAttribute("project", read.view(project));
         model.addAttribute("seesWork", access.seesWork(project));
-        List<ProjectPaper> all = papers.of(project.id());
-        model.addAttribute("page", PageOf.of(all, after, PageLimit.DEFAULT, ProjectPaper::id));
-        ListExport.offer(model, "documents", all)
-                .column("name", it -> it.name())
-                .column("purpose", it -> it.use())
-                .column("person", it -> it.by())
-                .column("date", it -> it.at());
+        RecordList<ProjectPaper> list = lists.of("documents", papers.of(project.id()));
+        list.text("name", ProjectPaper::name)
+                .searched()
+                .link(ProjectPaper::href)
+                .drawnBy("project/documents :: file");
+        list.text("purpose", ProjectPaper::use).searched();
+        Column<ProjectPaper> person = list.text("person", ProjectPaper::by).searched();
+        person.below(list.time("date", ProjectPaper::at));
+        list.number("size", ProjectPaper::kilobytes)
+                .heading("project.document.size")
+                .drawnBy("project/documents :: size")
+                .pageOnly();
+        list.text("hash", ProjectPaper::sha256)
+                .heading("project.document.hash")
+                .drawnBy("project/documents :: hash")
+                .unsorted()
+                .pageOnly();
+        list.empty("file-description", "project.documents.none", "project.documents.none.text")
+                .addTo(model);
         return "project/documents";
     }
 }

@@ -14,6 +14,9 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Ids;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.hito.platform.web.ListExport;
 import org.hito.results.change.BaselineChanges;
 import org.hito.results.indicator.Indicator;
@@ -21,6 +24,7 @@ import org.hito.results.indicator.Indicators;
 import org.hito.results.reading.IndicatorChart;
 import org.hito.results.reading.ReadIndicator;
 import org.hito.results.reading.ReadIndicators;
+import org.hito.results.reading.ToldValue;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -40,6 +44,7 @@ class IndicatorPages {
     private final People people;
     private final Documents documents;
     private final Commands commands;
+    private final Lists lists;
 
     IndicatorPages(
             ReadIndicators reading,
@@ -49,7 +54,7 @@ class IndicatorPages {
             Initiatives initiatives,
             People people,
             Documents documents,
-            Commands commands) {
+            Commands commands, Lists lists) {
         this.reading = reading;
         this.indicators = indicators;
         this.changes = changes;
@@ -58,6 +63,7 @@ class IndicatorPages {
         this.people = people;
         this.documents = documents;
         this.commands = commands;
+        this.lists = lists;
     }
 
     @GetMapping
@@ -70,7 +76,8 @@ class IndicatorPages {
         model.addAttribute("it", indicator);
         model.addAttribute("read", read);
         model.addAttribute("chart", IndicatorChart.of(read));
-        model.addAttribute("may", commands.may(indicator));
+        List<String> may = commands.may(indicator);
+        model.addAttribute("may", may);
         Initiative initiative = initiatives.get(indicator.initiative());
         model.addAttribute("initiative", initiative.name());
         model.addAttribute("asks", initiative.status() == InitiativeStatus.OPERATING);
@@ -86,13 +93,23 @@ class IndicatorPages {
                         .flatMap(it -> rounds.last(it.item()))
                         .map(Round::id)
                         .orElse(null));
-        ListExport.offer(model, "measurements", read.measurements())
-                .column("date", it -> it.on())
-                .column("value", it -> it.value())
-                .column("unit", it -> indicator.unit())
-                .column("source", it -> it.source())
-                .column("indicator", it -> indicator.name());
+        values(read).writable(may.contains("measure")).addTo(model);
         return "results/indicator";
+    }
+
+    /** The export can be imported again, so it leaves the baselines out. */
+    private RecordList<ToldValue> values(ReadIndicator read) {
+        Indicator indicator = read.indicator();
+        RecordList<ToldValue> list = lists.of("measurements", read.values());
+        list.date("date", ToldValue::on)
+                .filter()
+                .note(it -> it.kind() == ToldValue.Kind.MEASURED ? null : ListExport.text("results.value." + it.kind()));
+        Column<ToldValue> value = list.number("value", ToldValue::value);
+        list.text("unit", it -> indicator.unit()).unsorted().below(value);
+        list.text("source", ToldValue::source).drawnBy("results/indicator :: source");
+        list.text("indicator", it -> indicator.name()).exportOnly();
+        return list.records("measurement", indicator.initiative(), ToldValue::id)
+                .exportedRows(it -> it.id() != null);
     }
 
     private Map<String, String> names(Indicator indicator, List<String> files) {
