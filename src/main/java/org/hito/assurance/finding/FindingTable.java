@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
 import org.hito.platform.Rows;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -174,5 +176,18 @@ class FindingTable {
                 .query(ROW)
                 .list();
         return PageOf.cut(rows, limit, it -> Cursor.of(it.number()));
+    }
+
+    /** The same findings for the list page, with the columns {@code owner_name} and {@code status}. */
+    SqlSource<Finding> source(@Nullable UUID owner) {
+        String select =
+                """
+                SELECT it.*, (SELECT display_name FROM person_view p WHERE p.id = it.owner) AS owner_name,
+                  coalesce((SELECT replace(act, 'RETURNED', 'OPEN') FROM finding_step s WHERE s.finding = it.id
+                    ORDER BY ordinal DESC LIMIT 1), 'OPEN') AS status
+                FROM (%s) it WHERE %s
+                """
+                        .formatted(SELECT, owner == null ? "true" : OWN);
+        return SqlSource.of(jdbc, select, ROW).param("person", owner).descending(SortKey.number("number"));
     }
 }

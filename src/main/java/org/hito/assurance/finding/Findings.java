@@ -11,6 +11,7 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
+import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -33,6 +34,12 @@ public class Findings implements SubjectLoader<Finding> {
     public PageOf<Finding> page(@Nullable String after, int limit) {
         PersonView reader = people.current();
         return table.page(reader.has(Role.AUDITOR) ? null : reader.id(), after, limit);
+    }
+
+    /** The same for the list page. */
+    public SqlSource<Finding> source() {
+        PersonView reader = people.current();
+        return table.source(reader.has(Role.AUDITOR) ? null : reader.id());
     }
 
     public Finding get(UUID id) {

@@ -11,10 +11,11 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.item.ReaderScope;
 import org.hito.identity.People;
-import org.hito.platform.Cursor;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -56,22 +57,20 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
     public record Filter(@Nullable UUID initiative, @Nullable UUID body, boolean pending) {}
 
     public PageOf<FollowedCondition> page(Filter filter, @Nullable String after, int limit) {
-        Cursor cursor = Cursor.parse(after, 2);
-        var query = scope.bind(jdbc.sql(ConditionTable.CONDITIONS
-                        + VISIBLE
-                        + (filter.initiative() == null ? "" : " AND i.initiative = :initiative")
-                        + (filter.body() == null ? "" : " AND i.body = :body")
-                        + (filter.pending() ? " AND " + ConditionTable.ASKED : "")
-                        + (cursor == null ? "" : " AND (c.due, c.id) > (:due, :id)")
-                        + " ORDER BY c.due, c.id LIMIT :rows"))
-                .param("rows", limit + 1);
-        query = filter.initiative() == null ? query : query.param("initiative", filter.initiative());
-        query = filter.body() == null ? query : query.param("body", filter.body());
-        if (cursor != null) {
-            query = query.param("due", cursor.day(0)).param("id", cursor.id(1));
-        }
-        List<FollowedCondition> rows = query.query(ConditionTable.ROW).list();
-        return PageOf.cut(rows, limit, it -> Cursor.of(it.due(), it.id()));
+        return source(filter).page(after, limit);
+    }
+
+    public SqlSource<FollowedCondition> source(Filter filter) {
+        String select = ConditionTable.CONDITIONS
+                + VISIBLE
+                + (filter.initiative() == null ? "" : " AND i.initiative = :initiative")
+                + (filter.body() == null ? "" : " AND i.body = :body")
+                + (filter.pending() ? " AND " + ConditionTable.ASKED : "");
+        return SqlSource.of(jdbc, select, ConditionTable.ROW)
+                .bind(scope::bind)
+                .param("initiative", filter.initiative())
+                .param("body", filter.body())
+                .ascending(SortKey.date("due"));
     }
 
     /** Those of these initiatives about which somebody has to do something until that day, as far as the acting person sees them. */

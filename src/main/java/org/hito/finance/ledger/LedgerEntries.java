@@ -119,6 +119,7 @@ public class LedgerEntries {
         String rows = "SELECT * " + from(initiative, filter);
         return SqlSource.of(jdbc, withNames(rows), ROW)
                 .bind(it -> bind(it, initiative, filter))
+                .alwaysExact()
                 .descending(SortKey.date("day"), SortKey.time("recorded_at"));
     }
 

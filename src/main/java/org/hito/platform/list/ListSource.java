@@ -6,12 +6,12 @@ import org.hito.platform.list.ListQuery.Sort;
 import org.jspecify.annotations.Nullable;
 
 /** Supplies the rows of a list. Whoever creates a source has checked that the user may read all of its rows. */
-public abstract sealed class ListSource<T> permits MemorySource, SqlSource {
+public abstract sealed class ListSource<T> permits ConvertedSource, MemorySource, SqlSource {
 
-    abstract boolean canSort(Column<T> column);
+    abstract boolean canSort(Column<?> column);
 
     /** The source's own order as a column's order, if it is one. */
-    abstract ListQuery.@Nullable Sort<T> defaultSort(List<Column<T>> columns);
+    abstract <C> ListQuery.@Nullable Sort<C> defaultSort(List<Column<C>> columns);
 
     abstract int pageSize();
 

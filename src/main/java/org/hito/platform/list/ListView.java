@@ -73,11 +73,6 @@ public record ListView<T>(
         return rows.isEmpty() && form.active() == 0 && firstPath == null;
     }
 
-    /** Whether all matching rows have been counted. A page with totals of its own shows them only then. */
-    public boolean isComplete() {
-        return exactPath == null;
-    }
-
     public List<T> items() {
         return rows.stream().map(Row::item).toList();
     }

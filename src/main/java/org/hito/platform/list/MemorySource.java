@@ -25,12 +25,12 @@ final class MemorySource<T> extends ListSource<T> {
     }
 
     @Override
-    boolean canSort(Column<T> column) {
+    boolean canSort(Column<?> column) {
         return true;
     }
 
     @Override
-    ListQuery.@Nullable Sort<T> defaultSort(List<Column<T>> columns) {
+    <C> ListQuery.@Nullable Sort<C> defaultSort(List<Column<C>> columns) {
         return null;
     }
 

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -41,6 +42,7 @@ public final class SqlSource<T> extends ListSource<T> {
     private List<SortKey> order = List.of();
     private boolean descending;
     private String counted;
+    private boolean alwaysExact;
 
     private SqlSource(JdbcClient jdbc, String select, RowMapper<T> mapper) {
         this.jdbc = jdbc;
@@ -84,18 +86,29 @@ public final class SqlSource<T> extends ListSource<T> {
         return this;
     }
 
+    /** Counts and sums without a limit. For a query that has no index for its order, and so reads all rows anyway. */
+    public SqlSource<T> alwaysExact() {
+        alwaysExact = true;
+        return this;
+    }
+
+    /** Converts the rows of each page together, for example to load their names in one query. It must keep their order. */
+    public <R> ListSource<R> with(Function<List<T>, List<R>> conversion) {
+        return new ConvertedSource<>(this, conversion);
+    }
+
     /** A page in the default order, for the API. */
     public PageOf<T> page(@Nullable String after, int limit) {
         return page(new ListQuery<>(List.of(), null, List.of(), "", String::valueOf), after, limit);
     }
 
     @Override
-    boolean canSort(Column<T> column) {
+    boolean canSort(Column<?> column) {
         return column.sql != null;
     }
 
     @Override
-    ListQuery.@Nullable Sort<T> defaultSort(List<Column<T>> columns) {
+    <C> ListQuery.@Nullable Sort<C> defaultSort(List<Column<C>> columns) {
         return columns.stream()
                 .filter(this::leadsDefaultOrder)
                 .findFirst()
@@ -103,7 +116,7 @@ public final class SqlSource<T> extends ListSource<T> {
                 .orElse(null);
     }
 
-    private boolean leadsDefaultOrder(Column<T> column) {
+    private boolean leadsDefaultOrder(Column<?> column) {
         return !order.isEmpty() && order.get(0).sql.equals(column.sql);
     }
 
@@ -116,7 +129,12 @@ public final class SqlSource<T> extends ListSource<T> {
 
     @Override
     PageOf<T> page(ListQuery<T> query, @Nullable String after, int limit) {
-        ListQuery.Sort<T> sort = query.sort();
+        return read(query, after, limit);
+    }
+
+    /** Uses only the SQL of the columns, so they may be declared for converted rows. */
+    <C> PageOf<T> read(ListQuery<C> query, @Nullable String after, int limit) {
+        ListQuery.Sort<C> sort = query.sort();
         boolean down = sort == null ? descending : sort.descending();
         List<SortKey> keys = keys(sort);
         Map<String, Object> parameters = new HashMap<>();
@@ -143,7 +161,7 @@ public final class SqlSource<T> extends ListSource<T> {
     }
 
     /** The chosen column, then the default order, then the id. One direction for all keys allows a row comparison. */
-    private List<SortKey> keys(ListQuery.@Nullable Sort<T> sort) {
+    private List<SortKey> keys(ListQuery.@Nullable Sort<?> sort) {
         List<SortKey> keys = new ArrayList<>();
         if (sort != null && !leadsDefaultOrder(sort.column())) {
             keys.addAll(SortKey.of(sort.column(), sort.descending()));
@@ -161,16 +179,21 @@ public final class SqlSource<T> extends ListSource<T> {
         return Cursor.of(parts);
     }
 
-    /** One statement, with a row for each combination of currencies. */
     @Override
     ListSummary summary(ListQuery<T> query, boolean exact) {
-        List<Column<T>> summed = query.totalled();
+        return summarize(query, exact);
+    }
+
+    /** One statement, with a row for each combination of currencies. */
+    <C> ListSummary summarize(ListQuery<C> query, boolean askedExact) {
+        boolean exact = askedExact || alwaysExact;
+        List<Column<C>> summed = query.totalled();
         Map<String, Object> parameters = new HashMap<>();
         StringBuilder values = new StringBuilder("1 AS one");
         StringBuilder sums = new StringBuilder("count(*) AS matches");
         StringBuilder groups = new StringBuilder("one");
         for (int i = 0; i < summed.size(); i++) {
-            Column<T> column = summed.get(i);
+            Column<C> column = summed.get(i);
             values.append(", %s AS value_%d, (%s)::text AS currency_%d"
                     .formatted(column.requiredSql(), i, column.currencySql, i));
             sums.append(", sum(value_%d) AS total_%d, currency_%d".formatted(i, i, i));
@@ -202,9 +225,9 @@ public final class SqlSource<T> extends ListSource<T> {
                 : new ListSummary(COUNT_LIMIT, false, Map.of());
     }
 
-    private String where(ListQuery<T> query, Map<String, Object> parameters) {
+    private static String where(ListQuery<?> query, Map<String, Object> parameters) {
         StringBuilder where = new StringBuilder("true");
-        for (ListQuery.Condition<T> condition : query.conditions()) {
+        for (ListQuery.Condition<?> condition : query.conditions()) {
             String name = "listFilter" + parameters.size();
             String operator =
                     switch (condition.comparison()) {

@@ -91,6 +91,9 @@ public final class GrowingPages {
                         ONE + "/goals",
                         ONE + "/business-base",
                         ONE + "/letters",
+                        ONE + "/needs",
+                        ONE + "/todos",
+                        ONE + "/comments",
                         ONE + "/assessments/ecei",
                         ONE + "/results"));
         pages.put(

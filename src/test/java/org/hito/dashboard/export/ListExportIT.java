@@ -3,8 +3,10 @@ package org.hito.dashboard.export;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.dhatim.fastexcel.reader.Row;
 import org.hito.platform.CommunityCalendar;
@@ -84,6 +86,53 @@ class ListExportIT {
         assertThat(export("auditor", path).stream().flatMap(Row::stream).filter(Objects::nonNull))
                 .isNotEmpty()
                 .noneMatch(it -> it.getText().matches("export\\..*|\\w+\\.[A-Z_]{3,}|\\w+\\[\\w+=.*"));
+    }
+
+    /** A wrong SQL expression or a value that cannot be compared fails only when somebody sorts or filters by it. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/findings",
+                "/conditions?all=true",
+                "/services",
+                "/movements",
+                "/initiatives/{initiative}/todos",
+                "/initiatives/{initiative}/comments",
+                "/initiatives/{initiative}/markets",
+                "/initiatives/{initiative}/commitments",
+                "/initiatives/{initiative}/encounters",
+                "/initiatives/{initiative}/deals",
+                "/initiatives/{initiative}/networks",
+                "/initiatives/{initiative}/needs",
+                "/initiatives/{initiative}/communications",
+                "/initiatives/{initiative}/enrolments",
+                "/initiatives/{initiative}/results",
+                "/services/{cluster_service}",
+                "/indicators/{results_indicator}",
+                "/contributions/{contribution}",
+                "/projects/{project}/documents"
+            })
+    void everyOrderAndFilterOfASharedListOpens(String path) throws Exception {
+        String page = open("auditor", path).getContentAsString();
+        String separator = path.contains("?") ? "&" : "?";
+        List<String> queries = new ArrayList<>(List.of("q=a", "from=2020-01-01&to=2199-01-01"));
+        Matcher select = Pattern.compile("(?s)<select[^>]* id=\"list-[^>]* name=\"([^\"]+)\">(.*?)</select>")
+                .matcher(page);
+        while (select.find()) {
+            String name = select.group(1);
+            Pattern.compile("value=\"(\\w[^\"]*)\"")
+                    .matcher(select.group(2))
+                    .results()
+                    .limit(name.equals("sort") ? Long.MAX_VALUE : 1)
+                    .forEach(it -> queries.add(name + "=" + it.group(1)));
+        }
+
+        assertThat(queries).anyMatch(it -> it.startsWith("sort="));
+        for (String query : queries) {
+            assertThat(open("auditor", path + separator + query).getStatus())
+                    .as(query)
+                    .isEqualTo(200);
+        }
     }
 
     @Test

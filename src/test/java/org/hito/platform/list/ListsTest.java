@@ -1,6 +1,7 @@
 package org.hito.platform.list;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors.csrf;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
@@ -11,6 +12,8 @@ import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.
 
 import java.io.ByteArrayInputStream;
 import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.Statement;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +26,11 @@ import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityProfile;
+import org.hito.platform.PageLimit;
 import org.hito.platform.Rows;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
+import org.hito.testing.TestPostgres;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -35,12 +40,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.mock.web.MockServletContext;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.ui.ExtendedModelMap;
 
 /** The shared list, on a generated table and on the page of to-dos. */
@@ -89,6 +96,12 @@ class ListsTest {
 
     @Autowired
     CommunityProfile community;
+
+    @Autowired
+    Environment environment;
+
+    @Autowired
+    TransactionTemplate transaction;
 
     @BeforeEach
     void readSpanish() {
@@ -205,6 +218,38 @@ class ListsTest {
         }
         assertThat(open(path.replace("tarea", "nada"), stage).getContentAsString())
                 .contains("Ningún registro coincide", "Quitar filtros");
+    }
+
+    @Test
+    void theFirstPageReadsNoMoreRowsThanItCounts() throws Exception {
+        Stage stage = scene.registered();
+        todos(stage, 5 * SqlSource.COUNT_LIMIT);
+        try (Connection superuser = TestPostgres.asSuperuser(environment.getRequiredProperty("spring.datasource.url"));
+                Statement statement = superuser.createStatement()) {
+            statement.execute("ANALYZE inbox_todo");
+        }
+
+        long read = transaction.execute(status -> {
+            long before = todosRead();
+            assertThatCode(() -> assertThat(open("/initiatives/" + stage.initiative() + "/todos", stage)
+                                    .getContentAsString())
+                            .contains("Más de 1.000 registros", "Calcular el total"))
+                    .doesNotThrowAnyException();
+            return todosRead() - before;
+        });
+
+        assertThat(read).isBetween((long) PageLimit.DEFAULT, 2L * SqlSource.COUNT_LIMIT);
+    }
+
+    private long todosRead() {
+        return jdbc.sql(
+                        """
+                        SELECT sum(pg_stat_get_xact_tuples_returned(oid)) FROM pg_class
+                        WHERE oid = 'inbox_todo'::regclass
+                          OR oid IN (SELECT indexrelid FROM pg_index WHERE indrelid = 'inbox_todo'::regclass)
+                        """)
+                .query(Long.class)
+                .single();
     }
 
     @Test

@@ -14,17 +14,14 @@ import org.hito.command.Commands;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
 import org.hito.platform.PastMoment;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.hito.workflow.task.MyTasks;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.RequestParam;
 
 /** The list of findings, and each finding's page. */
 @Controller
@@ -37,29 +34,60 @@ class FindingPages {
     private final People people;
     private final MyTasks tasks;
     private final Commands commands;
+    private final Lists lists;
 
-    FindingPages(Findings findings, HandOnFinding handOn, People people, MyTasks tasks, Commands commands) {
+    FindingPages(Findings findings, HandOnFinding handOn, People people, MyTasks tasks, Commands commands, Lists lists) {
         this.handOn = handOn;
         this.findings = findings;
         this.people = people;
         this.tasks = tasks;
         this.commands = commands;
+        this.lists = lists;
     }
 
     @GetMapping("/findings")
-    String all(@RequestParam(required = false) @Nullable String after, Model model) {
-        PageOf<Finding> found = findings.page(after, PageLimit.DEFAULT);
-        model.addAttribute("page", found);
-        model.addAttribute("names", names(found.items()));
+    String all(Model model) {
         model.addAttribute("audits", people.current().has(Role.AUDITOR));
-        ListExport.offer(model, "findings", next -> findings.page(next, PageLimit.MAX))
-                .column("number", it -> it.number())
-                .column("title", it -> it.title())
-                .column("description", it -> it.words())
-                .column("owner", it -> names(List.of(it)).get(it.owner()))
-                .column("due", it -> it.due())
-                .column("status", it -> ListExport.text("status.FINDING_" + it.status()));
+        RecordList<FindingRow> list = lists.of("findings", findings.source().with(this::rows));
+        list.number("number", it -> it.finding().number()).sql("number");
+        list.text("title", it -> it.finding().title())
+                .title()
+                .sql("title")
+                .searched()
+                .link(it -> PAGE + it.finding().id());
+        list.text("description", it -> it.finding().words())
+                .sql("words")
+                .searched()
+                .exportOnly();
+        list.text("owner", it -> it.names().get(it.finding().owner()))
+                .sql("owner_name")
+                .searched();
+        list.date("due", it -> it.finding().due()).sql("due");
+        list.status("status", FindingStatus.class, FindingRow::status)
+                .sql("'FINDING_' || status")
+                .filter()
+                .drawnBy("finding/findings :: status");
+        list.empty("checkbox", "finding.none", "finding.none.text").addTo(model);
         return "finding/findings";
+    }
+
+    /** The names of the status badges. */
+    enum FindingStatus {
+        FINDING_OPEN,
+        FINDING_ANSWERED,
+        FINDING_CLOSED
+    }
+
+    record FindingRow(Finding finding, Map<UUID, String> names) {
+
+        FindingStatus status() {
+            return FindingStatus.valueOf("FINDING_" + finding.status());
+        }
+    }
+
+    private List<FindingRow> rows(List<Finding> found) {
+        Map<UUID, String> names = names(found);
+        return found.stream().map(it -> new FindingRow(it, names)).toList();
     }
 
     @GetMapping("/findings/{id}")

@@ -2,9 +2,11 @@ package org.hito.council.condition.web;
 
 import java.util.UUID;
 import org.hito.council.condition.ConditionList;
+import org.hito.council.condition.ConditionStatus;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -18,14 +20,14 @@ import org.springframework.web.bind.annotation.RequestParam;
 @RequestMapping("/conditions")
 class ConditionPages {
 
-    private static final int ROWS = 30;
-
     private final ConditionList list;
     private final ConditionViews views;
+    private final Lists lists;
 
-    ConditionPages(ConditionList list, ConditionViews views) {
+    ConditionPages(ConditionList list, ConditionViews views, Lists lists) {
         this.list = list;
         this.views = views;
+        this.lists = lists;
     }
 
     @GetMapping
@@ -33,22 +35,27 @@ class ConditionPages {
             @RequestParam(required = false) @Nullable String initiative,
             @RequestParam(required = false) @Nullable String body,
             @RequestParam(defaultValue = "false") boolean all,
-            @RequestParam(required = false) @Nullable String after,
             Model model) {
         ConditionList.Filter filter = new ConditionList.Filter(id(initiative), id(body), !all);
-        model.addAttribute("conditions", list.page(filter, after, ROWS).with(views::of));
         model.addAttribute("initiativeId", id(initiative));
         model.addAttribute("bodyId", id(body));
         model.addAttribute("all", all);
-        ListExport.offer(model, "conditions", next -> list.page(filter, next, PageLimit.MAX)
-                        .with(views::of))
-                .column("description", it -> it.text())
-                .column("initiative", it -> it.initiative(), it -> it.name())
-                .column("council", it -> it.body().name())
-                .column("owner", it -> it.ownerName())
-                .column("due", it -> it.due())
-                .column("status", it -> it.status())
-                .column("overdue", it -> it.late());
+        RecordList<ConditionView> table =
+                lists.of("conditions", list.source(filter).with(views::of));
+        Column<ConditionView> text = table.text("description", ConditionView::text)
+                .sql("text")
+                .searched()
+                .link(it -> "/conditions/" + it.id());
+        table.text("initiative", ConditionView::initiative, it -> it.name()).below(text);
+        table.text("council", it -> it.body().name()).exportOnly();
+        table.text("owner", ConditionView::ownerName)
+                .sql("(SELECT display_name FROM person_view p WHERE p.id = r.owner)")
+                .searched();
+        table.date("due", ConditionView::due).sql("due").filter().lateIf(ConditionView::late);
+        table.status("status", ConditionStatus.class, ConditionView::status).sql("status");
+        table.flag("overdue", ConditionView::late).exportOnly();
+        table.empty("gavel", "council.conditions.empty.title", "council.conditions.empty.text")
+                .addTo(model);
         return "council/conditions";
     }
 

@@ -1,6 +1,5 @@
 package org.hito.finance.ledger.web;
 
-import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.annulment.Annulments;
@@ -18,7 +17,6 @@ import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.Ids;
 import org.hito.platform.list.Column;
-import org.hito.platform.list.ListView;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.PageFilter;
 import org.hito.platform.list.RecordList;
@@ -82,7 +80,7 @@ class LedgerPages {
     private String show(@Nullable UUID initiative, LedgerFilter filter, boolean mayRecord, Model model) {
         RecordList<LedgerEntry> list = lists.of("ledger", entries.source(initiative, filter));
         columns(list, initiative == null);
-        ListView<LedgerEntry> view = list.filter(PageFilter.search("q", "ledger.search"))
+        list.filter(PageFilter.search("q", "ledger.search"))
                 .filter(PageFilter.number("year", "funding.year"))
                 .filter(PageFilter.select("kind", "ledger.kind", Movement.Kind.values(), "ledger.kind"))
                 .filter(PageFilter.select("funds", "ledger.funds", LedgerFilter.Funds.values(), "ledger.funds"))
@@ -94,7 +92,7 @@ class LedgerPages {
                 .empty("coins", "ledger.empty.title", "ledger.empty.text")
                 .addTo(model);
         // Operating funds and project funds are summed apart.
-        model.addAttribute("totals", view.isComplete() ? entries.totals(initiative, filter) : List.of());
+        model.addAttribute("totals", entries.totals(initiative, filter));
         return "finance/ledger";
     }
 

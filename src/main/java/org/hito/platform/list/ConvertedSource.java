@@ -1,0 +1,44 @@
+package org.hito.platform.list;
+
+import java.util.List;
+import java.util.function.Function;
+import org.hito.platform.PageOf;
+import org.hito.platform.list.ListQuery.Sort;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link SqlSource} whose pages are converted to another row type. */
+final class ConvertedSource<S, T> extends ListSource<T> {
+
+    private final SqlSource<S> source;
+    private final Function<List<S>, List<T>> conversion;
+
+    ConvertedSource(SqlSource<S> source, Function<List<S>, List<T>> conversion) {
+        this.source = source;
+        this.conversion = conversion;
+    }
+
+    @Override
+    boolean canSort(Column<?> column) {
+        return source.canSort(column);
+    }
+
+    @Override
+    <C> ListQuery.@Nullable Sort<C> defaultSort(List<Column<C>> columns) {
+        return source.defaultSort(columns);
+    }
+
+    @Override
+    int pageSize() {
+        return source.pageSize();
+    }
+
+    @Override
+    PageOf<T> page(ListQuery<T> query, @Nullable String after, int limit) {
+        return source.read(query, after, limit).with(conversion);
+    }
+
+    @Override
+    ListSummary summary(ListQuery<T> query, boolean exact) {
+        return source.summarize(query, exact);
+    }
+}

@@ -1,0 +1,73 @@
+package org.hito.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Page;
+import org.hito.browser.Visitor.Screen;
+import org.hito.testing.As;
+import org.hito.testing.DemoTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.jdbc.core.JdbcTemplate;
+
+/** The shared list on a phone, and without script. */
+@DemoTest
+@ExtendWith(Browsers.class)
+class ListsIT {
+
+    /** What a 390 by 844 phone shows below the browser's own bars. */
+    private static final int FIRST_SCREEN = 750;
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    JdbcTemplate jdbc;
+
+    @Autowired
+    As as;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"needs", "services", "movements", "encounters", "deals", "markets", "results", "todos"})
+    void aPhoneShowsTheFirstRowWithoutScrolling(String list) {
+        try (Visitor visitor = new Visitor(port, Screen.PHONE).useSession(as.session("director"))) {
+            visitor.open(path(list), 200);
+            visitor.page.screenshot(new com.microsoft.playwright.Page.ScreenshotOptions().setPath(java.nio.file.Path.of("/tmp/kl-" + list + ".png"))); //TMP
+            visitor.mustBeSound();
+            assertThat(visitor.page.locator(".record-list tbody th").first().boundingBox().y)
+                    .isLessThan(FIRST_SCREEN);
+        }
+    }
+
+    @Test
+    void sortsFiltersAndCompletesWithoutScript() {
+        try (Visitor visitor = new Visitor(port, Screen.PLAIN).useSession(as.session("director"))) {
+            Page page = visitor.page;
+            visitor.open(path("needs"), 200); page.screenshot(new com.microsoft.playwright.Page.ScreenshotOptions().setPath(java.nio.file.Path.of("/tmp/kl-d1.png"))); //TMP
+            visitor.open(path("movements"), 200); page.screenshot(new com.microsoft.playwright.Page.ScreenshotOptions().setPath(java.nio.file.Path.of("/tmp/kl-d2.png"))); //TMP
+            visitor.open(path("todos"), 200);
+            page.locator(".list-sort").first().click();
+            page.waitForURL("**sort=title");
+            page.screenshot(new com.microsoft.playwright.Page.ScreenshotOptions().setPath(java.nio.file.Path.of("/tmp/kl-d3.png"))); //TMP
+            String title = page.locator(".record-list .row-title").first().innerText();
+            page.locator("#list-todos-q").fill(title);
+            page.locator(".filter-go button").click();
+            page.waitForURL("**q=**");
+            page.locator("tbody .list-select input").first().check();
+            page.locator(".list-actions button").click();
+
+            assertThat(page.locator("#notices .notice").innerText()).contains("Se actualizó 1 registro");
+            assertThat(page.url()).contains("sort=title");
+            assertThat(page.locator(".record-list").innerText()).doesNotContain(title);
+        }
+    }
+
+    private String path(String list) {
+        String initiative = jdbc.queryForObject("SELECT id FROM initiative WHERE name LIKE 'Energía%'", String.class);
+        return "/initiatives/" + initiative + "/" + list;
+    }
+}
