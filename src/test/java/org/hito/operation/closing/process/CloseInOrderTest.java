@@ -98,7 +98,8 @@ class CloseInOrderTest {
                                 "Veinte talleres.",
                                 true)));
 
-        assertThat(page(path + "/commitments", stage))
+        // The filter above the table names every status.
+        assertThat(page(path + "/commitments", stage).replaceAll("(?s)<select.*?</select>", ""))
                 .contains("Continúa a cargo de " + LIBRARY)
                 .doesNotContain("Por confirmar", "En plazo");
         assertThat(page(path + "/funding", stage))
