@@ -17,3 +17,10 @@ for (const all of document.querySelectorAll("[data-select-all]")) {
   all.hidden = false;
   update();
 }
+
+// On a phone, the menu above a list is one row that scrolls. Not every browser supports scroll-initial-target.
+const menu = document.querySelector("#page > .sub-menu");
+const current = menu?.querySelector("[aria-current]");
+if (current && menu.scrollWidth > menu.clientWidth) {
+  menu.scrollLeft += current.getBoundingClientRect().left - menu.getBoundingClientRect().left - menu.clientWidth / 3;
+}

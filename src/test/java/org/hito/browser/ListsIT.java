@@ -3,6 +3,7 @@ package org.hito.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import java.util.regex.Pattern;
 import org.hito.browser.Visitor.Screen;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
@@ -36,7 +37,6 @@ class ListsIT {
     void aPhoneShowsTheFirstRowWithoutScrolling(String list) {
         try (Visitor visitor = new Visitor(port, Screen.PHONE).useSession(as.session("director"))) {
             visitor.open(path(list), 200);
-            visitor.page.screenshot(new com.microsoft.playwright.Page.ScreenshotOptions().setPath(java.nio.file.Path.of("/tmp/kl-" + list + ".png"))); //TMP
             visitor.mustBeSound();
             assertThat(visitor.page.locator(".record-list tbody th").first().boundingBox().y)
                     .isLessThan(FIRST_SCREEN);
@@ -47,16 +47,13 @@ class ListsIT {
     void sortsFiltersAndCompletesWithoutScript() {
         try (Visitor visitor = new Visitor(port, Screen.PLAIN).useSession(as.session("director"))) {
             Page page = visitor.page;
-            visitor.open(path("needs"), 200); page.screenshot(new com.microsoft.playwright.Page.ScreenshotOptions().setPath(java.nio.file.Path.of("/tmp/kl-d1.png"))); //TMP
-            visitor.open(path("movements"), 200); page.screenshot(new com.microsoft.playwright.Page.ScreenshotOptions().setPath(java.nio.file.Path.of("/tmp/kl-d2.png"))); //TMP
             visitor.open(path("todos"), 200);
             page.locator(".list-sort").first().click();
-            page.waitForURL("**sort=title");
-            page.screenshot(new com.microsoft.playwright.Page.ScreenshotOptions().setPath(java.nio.file.Path.of("/tmp/kl-d3.png"))); //TMP
+            page.waitForURL(Pattern.compile("sort=title"));
             String title = page.locator(".record-list .row-title").first().innerText();
             page.locator("#list-todos-q").fill(title);
             page.locator(".filter-go button").click();
-            page.waitForURL("**q=**");
+            page.waitForURL(Pattern.compile("q="));
             page.locator("tbody .list-select input").first().check();
             page.locator(".list-actions button").click();
 

@@ -97,7 +97,7 @@ class ListExportIT {
                 "/services",
                 "/movements",
                 "/initiatives/{initiative}/todos",
-                "/initiatives/{initiative}/comments",
+                "/initiatives/{initiative}/comments?from=2020-01-01",
                 "/initiatives/{initiative}/markets",
                 "/initiatives/{initiative}/commitments",
                 "/initiatives/{initiative}/encounters",

@@ -80,7 +80,7 @@ class FindingPages {
 
     record FindingRow(Finding finding, Map<UUID, String> names) {
 
-        FindingStatus status() {
+        public FindingStatus status() {
             return FindingStatus.valueOf("FINDING_" + finding.status());
         }
     }
