@@ -23,7 +23,9 @@ class AnnulmentRecords implements RecordDeclaration {
     @Override
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.withoutTable("annulment").comparedBy(() -> amendments.getObject().all().stream()
-                .map(it -> Annulments.comparison(rows, it.records()))
+                .map(Amendments.Declared::records)
+                .distinct()
+                .map(it -> Annulments.comparison(rows, it))
                 .toList()));
     }
 }

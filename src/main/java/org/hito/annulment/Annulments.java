@@ -100,13 +100,14 @@ public class Annulments {
                 .alwaysEntered();
     }
 
-    /** The annulments in an initiative, the newest first. An empty type stands for all types. */
-    public PageOf<Annulment> page(UUID initiative, String type, @Nullable String after, int limit) {
+    /** The annulments in an initiative, or outside all initiatives, the newest first. An empty type stands for all types. */
+    public PageOf<Annulment> page(@Nullable UUID initiative, String type, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 2);
         List<Annulment> rows = jdbc.sql(
                         """
                         SELECT *, record AS id FROM annulment
-                        WHERE initiative = :initiative AND :type IN ('', type)
+                        WHERE (initiative = :initiative::uuid OR initiative IS NULL AND :initiative::uuid IS NULL)
+                          AND :type IN ('', type)
                           AND (:id::uuid IS NULL OR (at, record) < (:at::timestamptz, :id::uuid))
                         ORDER BY at DESC, record DESC LIMIT :rows
                         """)

@@ -3,6 +3,7 @@
  */
 @ApplicationModule(
         allowedDependencies = {
+            "annulment",
             "audit",
             "audit :: *",
             "command",

@@ -53,7 +53,7 @@ public class CaseHolds {
     }
 
     /** Those that stop the erasing of somebody. */
-    List<Hold> on(List<UUID> own) {
+    public List<Hold> on(List<UUID> own) {
         return jdbc.sql(
                         "SELECT * FROM keeping_hold WHERE lifted_at IS NULL AND (about IS NULL OR about = ANY (?)) ORDER BY set_at, id")
                 .param(own.toArray(UUID[]::new))

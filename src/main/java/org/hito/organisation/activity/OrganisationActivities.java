@@ -1,6 +1,7 @@
 package org.hito.organisation.activity;
 
 import java.util.List;
+import org.hito.audit.record.Aspect;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
@@ -23,6 +24,7 @@ public class OrganisationActivities implements RecordDeclaration {
             .shownWithin("/actors/{id}", "id")
             .keepsOrganisation("id")
             .events(SET)
+            .with(new Aspect.Amended(Organisations.AMENDABLE))
             .identifiedBy("activitiesOf", OrganisationActivity::organisation)
             .audited("ciiuRevision", "revision", OrganisationActivity::revision)
             .audited("mainActivityCode", "main_code", OrganisationActivity::mainCode)

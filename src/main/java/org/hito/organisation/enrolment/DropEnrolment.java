@@ -95,6 +95,14 @@ public class DropEnrolment implements InputCommand<Enrolment, SentGrounds, None>
         drop(table.lock(enrolment.id()), currentActor.person(), null);
     }
 
+    /** Ends the requests and enrolments of a firm that is being annulled. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void endAll(UUID firm, String grounds) {
+        table.ofFirm(firm).stream()
+                .filter(Enrolment::living)
+                .forEach(it -> end(table.lock(it.id()), currentActor.person(), grounds));
+    }
+
     private void dropAll(UUID initiative) {
         table.of(initiative).stream().filter(Enrolment::living).forEach(it -> end(table.lock(it.id()), null, null));
     }

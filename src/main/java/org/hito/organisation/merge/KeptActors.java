@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 
 /** What keeps an organisation among the actors of an initiative when no form names it. */
 @Component
-class KeptActors {
+public class KeptActors {
 
     private final JdbcClient jdbc;
     private final ServiceHistory services;
@@ -42,7 +42,7 @@ class KeptActors {
     }
 
     /** Takes it off the actors; what the rules said of it goes too, so that they are asked again if it is named again. Dropped commitments stay on record. */
-    boolean leave(UUID initiative, UUID organisation) {
+    public boolean leave(UUID initiative, UUID organisation) {
         for (String rest : new String[] {
             "DELETE FROM enrolment WHERE initiative = :initiative AND organisation = :organisation",
             "DELETE FROM organisation_identity WHERE initiative = :initiative AND organisation = :organisation",

@@ -11,6 +11,7 @@ import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.ErasedWords;
+import org.hito.audit.record.Aspect;
 import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -64,7 +65,10 @@ class OrganisationRecords implements RecordDeclaration {
                         .events(
                                 "actor.organisation-changed",
                                 "actor.organisation-registered",
-                                "actor.register-exported")
+                                "actor.register-exported",
+                                Organisations.AMENDABLE.corrected(),
+                                Organisations.AMENDABLE.annulled())
+                        .with(new Aspect.Amended(Organisations.AMENDABLE))
                         .with(organisationEvents())
                         .keepsOrganisation("merged_into", "organisation_identity.organisation")
                         .page("/actors/{id}")
@@ -88,6 +92,7 @@ class OrganisationRecords implements RecordDeclaration {
                 .on("registered", "actor.organisation-registered")
                 .on("changed", "actor.organisation-changed")
                 .on("merged", "actor.organisations-merged")
+                .on("annulled", Organisations.AMENDABLE.annulled())
                 .visibleIf(scope -> String.valueOf(organisations.mayRead()));
     }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import org.hito.audit.Amendable;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
@@ -42,6 +43,10 @@ import org.springframework.transaction.annotation.Transactional;
  */
 @Component
 public class Organisations implements SubjectLoader<Organisation> {
+
+    /** The API name of organisations, and the audit events of their corrections and annulments. */
+    public static final Amendable AMENDABLE = new Amendable(
+            "organisation", "organisation", "actor.organisation-corrected", "actor.organisation-annulled");
 
     private static final Set<Role> KEEPERS = EnumSet.of(Role.DIRECTOR, Role.PROFESSIONAL);
     private static final Set<Role> READERS = EnumSet.of(Role.DIRECTOR, Role.PROFESSIONAL, Role.SECRETARY, Role.AUDITOR);
@@ -236,7 +241,7 @@ public class Organisations implements SubjectLoader<Organisation> {
 
     /** Lets nobody else register until the transaction ends; asked for once, however many actors a form names. */
     @Transactional(propagation = Propagation.MANDATORY)
-    void lock() {
+    public void lock() {
         table.lock();
     }
 
@@ -306,7 +311,7 @@ public class Organisations implements SubjectLoader<Organisation> {
                 || !access.bodiesOf(person.id()).isEmpty();
     }
 
-    private void mustBeRead() {
+    public void mustBeRead() {
         if (!mayRead()) {
             throw new NotAllowed("problem.actor-register-not-read");
         }
