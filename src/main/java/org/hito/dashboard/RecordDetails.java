@@ -1,6 +1,9 @@
 package org.hito.dashboard;
 
 import java.util.List;
+import java.util.Optional;
+import org.hito.annulment.Annulment;
+import org.hito.annulment.Annulments;
 import org.hito.annulment.AnyRecord;
 import org.hito.annulment.AnyRecords;
 import org.hito.audit.ChangeLog;
@@ -10,6 +13,7 @@ import org.hito.form.FormValue;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.TeamAccess;
+import org.hito.platform.NotFound;
 import org.hito.workflow.correction.CorrectRecord;
 import org.springframework.stereotype.Component;
 
@@ -29,8 +33,9 @@ public class RecordDetails {
     private final EntryReading reading;
     private final TeamAccess team;
     private final People people;
+    private final Annulments annulments;
 
-    RecordDetails(AnyRecords records, CorrectRecord correction, History history, InitiativeHistory sentences, EntryReading reading, TeamAccess team, People people) {
+    RecordDetails(AnyRecords records, CorrectRecord correction, History history, InitiativeHistory sentences, EntryReading reading, TeamAccess team, People people, Annulments annulments) {
         this.records = records;
         this.correction = correction;
         this.history = history;
@@ -38,6 +43,16 @@ public class RecordDetails {
         this.reading = reading;
         this.team = team;
         this.people = people;
+        this.annulments = annulments;
+    }
+
+    /** Throws {@link NotFound} for those outside the team, because the reason may be confidential. */
+    public Optional<Annulment> annulment(AnyRecord record) {
+        Optional<Annulment> found = annulments.find(record.type(), record.id());
+        if (found.map(Annulment::initiative).filter(it -> !team.readsConfidential(it)).isPresent()) {
+            throw new NotFound("problem.not-found");
+        }
+        return found;
     }
 
     /** Empty if the record has no form. Not for an annulled record. */

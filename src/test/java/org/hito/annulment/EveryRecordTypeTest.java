@@ -92,7 +92,7 @@ class EveryRecordTypeTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    void aMistakeLeavesNoTraceButItsHistory(RecordSample sample) {
+    void aMistakeLeavesNoTraceButItsHistory(RecordSample sample) throws Exception {
         MoneyScene scene = new MoneyScene(beans);
         UUID user = sample.user(scene);
         UUID auditor = community.person("auditor", "AUDITOR");
@@ -114,6 +114,11 @@ class EveryRecordTypeTest {
         assertThat(figures(scene, sample, mistake, auditor)).containsExactlyEntriesOf(before);
         assertThat(read(user, path)).contains(GROUNDS).doesNotContain(path + "/annul");
         assertThat(read(auditor, "/api" + path)).contains(GROUNDS);
+        UUID chair = creation.chair(scene.stage);
+        if (!chair.equals(user)) {
+            assertThat(mvc.perform(get("/api" + path).with(as.person(chair))).andReturn().getResponse().getContentAsString())
+                    .doesNotContain(GROUNDS);
+        }
         UnaryOperator<String> page = mistake.page();
         if (page != null) {
             assertThat(read(auditor, page.apply(entered) + "?at=" + then)).contains(mistake.wrong());

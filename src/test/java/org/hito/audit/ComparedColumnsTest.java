@@ -55,7 +55,7 @@ public class ComparedColumnsTest {
             operation_representation | topic forum outcome person
             business_market_step | organisation person
             encounter_deal | channel
-            annulment | grounds replaced_by person at
+            annulment | title grounds replaced_by person at
             contribution | pledged_on first_due
             contribution_change | contribution kind day written_off fields amount_before due_before terms_before grounds person at
             contribution_movement | contribution kind told_by

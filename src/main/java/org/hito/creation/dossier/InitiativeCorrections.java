@@ -5,7 +5,9 @@ import org.hito.creation.phase.Exclusions;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamRole;
+import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
 import org.hito.workflow.correction.Correctable;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.TaskForms;
@@ -33,7 +35,11 @@ class InitiativeCorrections implements Correctable<Initiative> {
 
     @Override
     public Initiative find(UUID id) {
-        return access.visible(id);
+        Initiative initiative = access.visible(id);
+        if (!access.seesMoreThanName(initiative)) {
+            throw new NotFound("problem.initiative-not-found");
+        }
+        return initiative;
     }
 
     @Override
@@ -78,7 +84,9 @@ class InitiativeCorrections implements Correctable<Initiative> {
 
     @Override
     public UUID correct(Initiative initiative, FormInput input, String grounds) {
-        input.validate(ObjectNode.class);
+        if (input.validate(ObjectNode.class).equals(input.form().initial())) {
+            throw StateMoved.slip("problem.record-unchanged");
+        }
         registration.describe(initiative.id(), input, grounds);
         return initiative.id();
     }

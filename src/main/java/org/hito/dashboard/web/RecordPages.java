@@ -46,7 +46,7 @@ class RecordPages {
     @TodayOnly
     String one(HttpServletRequest request, Model model) {
         AnyRecord record = records.find(Target.of(request));
-        Optional<Annulment> annulment = annulments.find(record.type(), record.id());
+        Optional<Annulment> annulment = details.annulment(record);
         model.addAttribute("record", record);
         model.addAttribute("annulment", annulment.orElse(null));
         model.addAttribute("values", annulment.isPresent() ? List.of() : details.values(record));

@@ -1,12 +1,14 @@
-package org.hito.annulment.web;
+package org.hito.dashboard.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import java.util.UUID;
 import org.hito.annulment.Annulment;
-import org.hito.annulment.Annulments;
 import org.hito.annulment.AnyRecord;
 import org.hito.annulment.AnyRecords;
 import org.hito.command.Target;
+import org.hito.dashboard.RecordDetails;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -14,6 +16,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /** Reads a record of any type that can be annulled. The events about corrections and annulments link here. */
 @RestController
+@ApiTag(ApiSubject.CORRECTIONS)
 class RecordApi {
 
     /**
@@ -23,11 +26,11 @@ class RecordApi {
     record AnyRecordJson(String type, UUID id, String title, String page, @Nullable Annulment annulment) {}
 
     private final AnyRecords records;
-    private final Annulments annulments;
+    private final RecordDetails details;
 
-    RecordApi(AnyRecords records, Annulments annulments) {
+    RecordApi(AnyRecords records, RecordDetails details) {
         this.records = records;
-        this.annulments = annulments;
+        this.details = details;
     }
 
     @GetMapping("/api/records/{type}/{id}")
@@ -35,6 +38,6 @@ class RecordApi {
     AnyRecordJson one(@PathVariable String type, @PathVariable String id) {
         AnyRecord record = records.find(Target.NONE.with("type", type).with("id", id));
         return new AnyRecordJson(
-                type, record.id(), record.title(), record.page(), annulments.find(type, record.id()).orElse(null));
+                type, record.id(), record.title(), record.page(), details.annulment(record).orElse(null));
     }
 }
