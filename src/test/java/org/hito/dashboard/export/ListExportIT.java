@@ -92,7 +92,7 @@ class ListExportIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "/findings",
+                "/findings?q=a",
                 "/conditions?all=true",
                 "/services",
                 "/movements",
