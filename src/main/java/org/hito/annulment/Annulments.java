@@ -89,7 +89,7 @@ public class Annulments {
                 """
                         .formatted(records.name());
         return new Comparison(
-                        COMPARISON,
+                        "annulled-record",
                         Set.of(records.annulled()),
                         List.of(RECORD),
                         List.of(TITLE, "grounds", "annulledAt", Comparison.AUTHOR),

@@ -67,7 +67,7 @@ class RegisterTest {
 
         assertThat(differences())
                 .extracting(it -> it.kind() + " " + it.ids().values())
-                .contains("need [" + deleted + "]", "need [" + restored + "]", "annulment [" + deleted + "]");
+                .contains("need [" + deleted + "]", "need [" + restored + "]", "annulled-record [" + deleted + "]");
     }
 
     @Test
@@ -130,6 +130,6 @@ class RegisterTest {
     }
 
     private List<Difference> differences() {
-        return check.in(Set.of(AuditStream.initiative(scene.stage.initiative())), Set.of("need", "annulment"));
+        return check.in(Set.of(AuditStream.initiative(scene.stage.initiative())), Set.of("need", "annulled-record"));
     }
 }
