@@ -38,6 +38,11 @@ public interface Annullable<R> {
     /** Whether the current user may annul or correct the record. */
     Permission permission(R record);
 
+    /** A further condition for corrections, if fewer people may correct the record than annul it. */
+    default Permission correctionPermission(R record) {
+        return Permission.granted();
+    }
+
     /** Throws {@link DependentRecords} if other records depend on this one. Otherwise it calls {@link Annulments#add}. */
     void annul(R record, String grounds);
 

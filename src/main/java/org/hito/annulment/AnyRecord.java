@@ -3,6 +3,7 @@ package org.hito.annulment;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.ChangeLog;
+import org.hito.platform.Permission;
 
 /** A record of any annullable type. */
 public final class AnyRecord {
@@ -70,6 +71,11 @@ public final class AnyRecord {
 
     public boolean correctable() {
         return typed.type().correctable();
+    }
+
+    /** What a correction needs in addition to {@link AnyRecords#permission}. */
+    public Permission correctionPermission() {
+        return apply(Annullable::correctionPermission);
     }
 
     void annul(String grounds) {

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.hito.organisation.contact.ConsentLinks;
 import org.hito.organisation.contact.Contact;
 import org.hito.organisation.contact.ContactMail;
@@ -50,5 +51,11 @@ class ContactMails implements ContactMail {
                 Choice.SPANISH.getLanguage(),
                 letters.toContact(to.person().name(), Choice.SPANISH, news, consents.of(to)),
                 now);
+    }
+
+    @Override
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void discardUnsent(UUID contact, Predicate<String> text) {
+        mails.deleteUnsent(contact, text);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.hito.notification.Letters.Letter;
 import org.hito.platform.Cursor;
 import org.hito.platform.Rows;
@@ -176,6 +177,16 @@ class MailTable {
                     latest.put(row.getObject(1, UUID.class), row.getTimestamp(2).toInstant());
                 });
         return latest;
+    }
+
+    void deleteUnsent(UUID contact, Predicate<String> text) {
+        List<Mail> unsent = jdbc.sql("SELECT * FROM notification_mail WHERE contact = ? AND state <> 'SENT'")
+                .param(contact)
+                .query(ROW)
+                .list();
+        unsent.stream()
+                .filter(it -> text.test(it.plain()))
+                .forEach(it -> jdbc.sql("DELETE FROM notification_mail WHERE id = ? AND state <> 'SENT'").param(it.id()).update());
     }
 
     void deleteUnsentAccountMails(UUID person) {

@@ -20,6 +20,7 @@
             "organisation",
             "organisation :: *",
             "platform",
+            "register",
             "results",
             "results :: *",
             "workflow",

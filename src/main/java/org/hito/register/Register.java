@@ -11,12 +11,12 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.record.Searchable;
-import org.hito.workflow.task.Answers;
 import org.hito.form.FieldError;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.correction.Correctable;
+import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskForms;
@@ -48,6 +48,7 @@ public final class Register implements Correctable<StoredRow> {
     private @Nullable String list;
     private @Nullable Predicate<StoredRow> readers;
     private Function<StoredRow, Permission> writers = row -> Permission.granted().unless(true, () -> new NotAllowed("problem.record-not-correctable"));
+    private Function<StoredRow, Permission> correctors = row -> Permission.granted();
     private @Nullable String formId;
     private Function<StoredRow, FormPrefill> prefill = row -> FormPrefill.NONE;
     private Rules rules = (stored, answers) -> List.of();
@@ -97,6 +98,12 @@ public final class Register implements Correctable<StoredRow> {
     /** Who may correct and annul. Without this, nobody may. */
     public Register writableBy(Function<StoredRow, Permission> permission) {
         writers = permission;
+        return this;
+    }
+
+    /** Narrows {@link #writableBy} for corrections. */
+    public Register correctableBy(Function<StoredRow, Permission> permission) {
+        correctors = permission;
         return this;
     }
 
@@ -206,6 +213,11 @@ public final class Register implements Correctable<StoredRow> {
     @Override
     public Permission permission(StoredRow row) {
         return row.annulled() ? Permission.granted().unless(true, () -> StateMoved.slip("problem.record-annulled")) : writers.apply(row);
+    }
+
+    @Override
+    public Permission correctionPermission(StoredRow row) {
+        return row.annulled() ? Permission.granted() : correctors.apply(row);
     }
 
     @Override

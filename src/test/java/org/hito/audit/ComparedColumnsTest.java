@@ -112,6 +112,7 @@ public class ComparedColumnsTest {
             business_commitment_result | commitment person at number | who recorded, convened or decided something
             business_market_step | help_kind help_id at | the help that an export step cites
             business_need | form person at | which form, task or rules a record came from
+            business_need_dismissal | * | rows of a phase form whose need was annulled or corrected
             business_network business_network_event | at | positions, versions, search texts and times of recording
             business_network_rules | meeting | the meeting that changed a network's rules
             business_outcome | person at | who recorded, convened or decided something

@@ -284,6 +284,50 @@ class FirmsAskedTest {
         assertThat(reminded(called)).as("somebody has the task to call").containsExactly("CALL");
     }
 
+    @Test
+    void anAnnulledNeedTakesItsQuestionsAlong() {
+        String firm = firm();
+        contact(firm, "SERVICES", "bodega@ejemplo.org");
+        List<String> both = List.of(answered(firm), answered(firm()));
+        String link = link("bodega@ejemplo.org");
+        door.gone.clear();
+        clock.advance(Duration.ofDays(100));
+        due.ask();
+        assertThat(creation.waiting(stage)).contains("record-outcome");
+
+        both.forEach(it -> send(200, post(it.replace("/needs/", "/records/need/") + "/annul"), "{\"grounds\":\"Repetida\"}"));
+        rounds.round();
+
+        assertThat(letters()).isEmpty();
+        Answer.of(mvc, 404, get(link).accept(HTML));
+        assertThat(items(needs + "/questions")).isEmpty();
+        assertThat(creation.waiting(stage)).doesNotContain("record-outcome");
+        assertThat(records.findAll()).isEmpty();
+    }
+
+    @Test
+    void firmsThatWereInvitedByMailAreNotifiedBeforeAnEventIsAnnulled() {
+        contact(firm(), "PARTICIPATION", "feria@ejemplo.org");
+        String event = JsonPath.read(
+                send(
+                        201,
+                        post("/api/initiatives/" + stage.initiative() + "/encounters"),
+                        """
+                        {"data":{"kind":"FAIR","name":"Feria","purpose":"Vender","firstDay":"%s","place":"Plaza",
+                        "agenda":"Citas","guests":"ALL"}}
+                        """
+                                .formatted(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).plusDays(9))),
+                "$.id");
+        String annul = "/api/records/event/" + event + "/annul";
+
+        send(409, post(annul), "{\"grounds\":\"Repetido\"}");
+        send(200, post("/api/encounters/" + event + "/call-off"), "{\"data\":{\"grounds\":\"Repetido\"}}");
+        rounds.round();
+        send(200, post(annul), "{\"grounds\":\"Repetido\"}");
+
+        assertThat(records.findAll()).isEmpty();
+    }
+
     private List<String> reminded(String charge) {
         return JsonPath.read(send(200, get("/api/charges/" + charge), null), "$.reminders[*].by");
     }

@@ -55,7 +55,7 @@ public class RecordActions {
     private @Nullable Links links(AnyRecord record, boolean changes) {
         boolean permitted = records.permission(record).isGranted();
         return permitted || changes
-                ? new Links(record.path(), permitted && record.correctable(), permitted, changes)
+                ? new Links(record.path(), permitted && record.correctable() && record.correctionPermission().isGranted(), permitted, changes)
                 : null;
     }
 }

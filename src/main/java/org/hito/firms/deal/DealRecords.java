@@ -14,8 +14,12 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
+import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.LivingOrganisation;
+import org.hito.register.Register;
+import org.hito.register.Registers;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
 /** Declares deals, and the contacts that firms agreed at an encounter. */
@@ -49,6 +53,7 @@ class DealRecords implements RecordDeclaration {
                                 "business.deal-removed",
                                 "business.sales-told")
                         .events(DealTrail.DIRECT_RECORDED, DealTrail.DIRECT_CORRECTED, DealTrail.DIRECT_REMOVED)
+                        .amendable(DealTrail.DEAL, "business.sale-corrected", "business.sale-annulled")
                         .keepsOrganisation("seller", "buyer")
                         .address("/deals/{id}")
                         .titledBy("coalesce((SELECT name FROM encounter WHERE id = it.encounter), it.what)")
@@ -68,6 +73,21 @@ class DealRecords implements RecordDeclaration {
                         .keepsOrganisation("firm", "other")
                         .address("/agreed-contacts/{id}")
                         .titledByNameOf("encounter", "encounter"));
+    }
+
+    @Bean
+    static Register dealRegister(Registers registers, TeamAccess team, DealCorrections corrections) {
+        String initiative = "coalesce(it.initiative, (SELECT initiative FROM encounter WHERE id = it.encounter))";
+        return registers
+                .of(DealTrail.DEAL)
+                .ownedBy(initiative)
+                .titledBy("concat_ws(' · ', (SELECT name FROM organisation_view WHERE id = it.seller), it.what)")
+                .listedOn("/initiatives/{" + initiative + "}/deals")
+                .writableBy(row -> team.permission(row.initiative()))
+                .form("record-direct-deal", "channel", "seller", "buyer=buyer_name", "what", "amount", "currency", "day")
+                .prefilledBy(corrections::options)
+                .checkedBy(corrections::errors)
+                .beforeSave(corrections::resolveBuyer);
     }
 
     private static LiveTable liveTable() {

@@ -17,7 +17,11 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
+import org.hito.initiative.TeamAccess;
+import org.hito.register.Register;
+import org.hito.register.Registers;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
 /** Declares encounters with their guests and meetings. */
@@ -80,6 +84,7 @@ class EncounterRecords implements RecordDeclaration {
                         "business.invitation-accepted",
                         "business.invitation-declined",
                         "business.meetings-planned")
+                .amendable("event", "business.encounter-corrected", "business.encounter-annulled")
                 .processes(TEAM, "encounter")
                 .ownedBy("initiative")
                 .keepsOrganisation("encounter_guest.firm", "encounter_meeting.one", "encounter_meeting.other")
@@ -88,6 +93,20 @@ class EncounterRecords implements RecordDeclaration {
                 .titledBy("name")
                 .linkedBy("encounter", 120, encounters::get)
                 .comparedBy(this::comparisons));
+    }
+
+    @Bean
+    static Register eventRegister(Registers registers, TeamAccess team, EncounterCorrections corrections) {
+        return registers
+                .of("event")
+                .titledBy("it.name")
+                .shownOn("/encounters/{it.id}")
+                .listedOn("/initiatives/{it.initiative}/encounters")
+                .writableBy(row -> team.permission(row.initiative()))
+                .form("convene-encounter", "kind", "name", "purpose", "place", "agenda", "rules")
+                .beforeSave(corrections::requireSameForGuests)
+                .beforeAnnul(corrections::end)
+                .parts("encounter_guest", "encounter_meeting", "encounter_change", "business_question", "encounter_opinion");
     }
 
     private List<Comparison> comparisons() {

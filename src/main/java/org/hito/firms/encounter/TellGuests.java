@@ -88,6 +88,14 @@ public class TellGuests {
         }
     }
 
+    /** Whether a firm that has accepted, or was invited by mail, may still come. */
+    boolean expect(Encounter it) {
+        List<FirmQuestion> open = questions.openAbout(it.id());
+        return it.open()
+                && (coming(it).stream().anyMatch(guest -> guest.answer() == GuestAnswer.YES)
+                        || !calendar.past(it.lastDay()) && open.stream().anyMatch(FirmQuestion::byMail));
+    }
+
     /** Who may still come; nobody does once it is over. */
     private List<Guest> coming(Encounter it) {
         return calendar.past(it.lastDay())

@@ -22,6 +22,7 @@ import org.hito.initiative.TeamAccess;
 import org.hito.register.Register;
 import org.hito.register.Registers;
 import org.hito.workflow.task.FormPrefill;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -54,7 +55,10 @@ class NeedRecords implements RecordDeclaration {
         return List.of(RecordType.of("need", "business_need")
                 .searchable(Searchable.of("need", "business_need it", "it.what", "/needs/{it.id}")
                         .noting("(SELECT name FROM organisation WHERE id = it.organisation)"))
-                .parts("business_answer", "business_outcome")
+                .parts("business_answer", "business_outcome", "business_need_dismissal")
+                .notCompared(
+                        "rows of a phase form whose need was annulled or corrected",
+                        "They only prevent a duplicate. The annulment or correction is compared.")
                 .readableBy(TEAM)
                 .events(
                         "business.need-answered",
@@ -78,7 +82,7 @@ class NeedRecords implements RecordDeclaration {
     }
 
     @Bean
-    static Register needRegister(Registers registers, TeamAccess team, RecordNeed recording) {
+    static Register needRegister(Registers registers, TeamAccess team, RecordNeed recording, DismissedNeeds dismissals, ApplicationEventPublisher events) {
         return registers
                 .of(NEED)
                 .titledBy("it.what")
@@ -87,6 +91,13 @@ class NeedRecords implements RecordDeclaration {
                 .writableBy(row -> team.permission(row.initiative()))
                 .form(RecordNeed.FORM, "firm=organisation", "what", "area", "source", "saidOn")
                 .prefilledBy(row -> new FormPrefill(null, Map.of("firms", recording.firms(row.initiative()))))
+                .beforeSave((row, columns) -> {
+                    if (columns.has(FIRM) && !columns.path(FIRM).asString("").equals(row.text(FIRM))) {
+                        events.publishEvent(new NeedWithdrawn(row.id()));
+                    }
+                })
+                .beforeAnnul(row -> events.publishEvent(new NeedWithdrawn(row.id())))
+                .afterChange(dismissals::changed)
                 .parts("business_answer", "business_outcome");
     }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.firms.need.DismissedNeeds.Dismissed;
 import org.hito.initiative.NeedsReported;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.platform.CommunityCalendar;
@@ -30,14 +31,16 @@ public class PhaseNeeds {
     private final ActorRegister register;
     private final NeedTrail trail;
     private final CommunityCalendar calendar;
+    private final DismissedNeeds dismissals;
 
     PhaseNeeds(
-            NeedTable table, RecordNeed record, ActorRegister register, NeedTrail trail, CommunityCalendar calendar) {
+            NeedTable table, RecordNeed record, ActorRegister register, NeedTrail trail, CommunityCalendar calendar, DismissedNeeds dismissals) {
         this.table = table;
         this.record = record;
         this.register = register;
         this.trail = trail;
         this.calendar = calendar;
+        this.dismissals = dismissals;
     }
 
     @EventListener
@@ -62,13 +65,20 @@ public class PhaseNeeds {
     @Transactional(propagation = Propagation.MANDATORY)
     public void tell(UUID initiative, String form, List<Named> told, LocalDate day) {
         List<Need> before = new ArrayList<>(table.named(initiative, form));
+        List<Dismissed> dismissed = dismissals.of(initiative, form);
+        List<Dismissed> unnamed = new ArrayList<>(dismissed);
         for (Named it : told) {
             UUID firm = register.meant(initiative, it.saidBy()).orElse(null);
             boolean known = before.removeIf(there -> same(there, it, firm));
-            if (!known) {
+            List<Dismissed> matching = dismissed.stream()
+                    .filter(one -> one.what().equals(it.what().strip()) && Objects.equals(one.firm(), firm) && one.area() == it.area())
+                    .toList();
+            unnamed.removeAll(matching);
+            if (!known && matching.isEmpty()) {
                 record.keep(initiative, firm, it.what(), it.area(), NeedSource.PHASE, day, form);
             }
         }
+        unnamed.forEach(dismissals::forget);
         before.stream().filter(it -> it.answer() == null).forEach(it -> {
             if (table.drop(it.id())) {
                 trail.dropped(it);

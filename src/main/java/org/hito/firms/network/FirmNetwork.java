@@ -48,7 +48,7 @@ public record FirmNetwork(
     @Schema(name = "NetworkMember")
     public record Member(Need.Firm firm, LocalDate since, @Nullable LocalDate until, @Nullable String grounds) {}
 
-    /** @param meeting that changed them, or null for those of the beginning */
+    /** @param meeting that changed them; null for the first version, and where a meeting was annulled */
     @Schema(name = "NetworkRules")
     public record Rules(int version, String words, LocalDate day, @Nullable UUID meeting) {}
 

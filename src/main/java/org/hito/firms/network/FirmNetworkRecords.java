@@ -3,6 +3,7 @@ package org.hito.firms.network;
 import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
+import org.hito.audit.Amendable;
 import org.hito.audit.record.Baseline;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.PageContent;
@@ -10,6 +11,10 @@ import org.hito.audit.record.PageFiles;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.initiative.TeamAccess;
+import org.hito.register.Register;
+import org.hito.register.Registers;
+import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
 /** Declares networks of firms with their members, rules and events. */
@@ -60,6 +65,9 @@ class FirmNetworkRecords implements RecordDeclaration {
                         "business.network-left",
                         "business.network-met",
                         "business.network-rules-changed")
+                .amendable("network", "business.network-corrected", "business.network-annulled")
+                .amendable(new Amendable(
+                        "network-event", "business_network_event", "business.network-event-corrected", "business.network-event-annulled"))
                 .ownedBy("initiative")
                 .referencesOrganisation(
                         "business_network_member.organisation", "business_network_presence.organisation")
@@ -72,5 +80,32 @@ class FirmNetworkRecords implements RecordDeclaration {
                 .comparedBy(stored::comparisons)
                 .with(new Baseline(NetworkComparisons.KIND, stored::baseline))
                 .shownOn(PageContent.initiative("/initiatives/{id}/networks", NetworkComparisons.KIND)));
+    }
+
+    @Bean
+    static Register networkRegister(Registers registers, TeamAccess team) {
+        return registers
+                .of("network")
+                .titledBy("it.name")
+                .shownOn("/networks/{it.id}")
+                .listedOn("/initiatives/{it.initiative}/networks")
+                .writableBy(row -> team.permission(row.initiative()))
+                .form("found-network", "name", "purpose")
+                .parts("business_network_member", "business_network_rules");
+    }
+
+    @Bean
+    static Register networkEventRegister(Registers registers, TeamAccess team, NetworkEventCorrections corrections) {
+        return registers
+                .of("network-event")
+                .ownedBy("(SELECT initiative FROM business_network WHERE id = it.network)")
+                .titledBy("it.words")
+                .shownOn("/networks/{it.network}")
+                .writableBy(row -> team.permission(row.initiative()))
+                .lockedBy(corrections::lock)
+                .form("record-network-event", "kind", "day", "words", "amount", "evidence")
+                .checkedBy(corrections::errors)
+                .beforeAnnul(corrections::undoRules)
+                .parts("business_network_presence");
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of networks, each read whole. What was recorded once stays; only a membership gets an end. */
+/** Stores networks. Each is read with its members, rules and events. */
 @Component
 class FirmNetworkTable {
 
@@ -118,6 +118,12 @@ class FirmNetworkTable {
                 .param(it.words())
                 .param(it.day())
                 .param(it.meeting())
+                .update();
+    }
+
+    void detachRules(UUID network, UUID meeting) {
+        jdbc.sql("UPDATE business_network_rules SET meeting = NULL WHERE network = ? AND meeting = ?")
+                .params(network, meeting)
                 .update();
     }
 

@@ -115,6 +115,23 @@ class FirmQuestionTable {
                 .list();
     }
 
+    /** Open or not. */
+    List<FirmQuestion> aboutEncounter(UUID encounter) {
+        return jdbc.sql(SELECT + " WHERE q.encounter = ?").param(encounter).query(ROW).list();
+    }
+
+    /** The notifications of a need's answers, and the questions about their outcomes. */
+    List<FirmQuestion> aboutNeed(UUID need) {
+        return jdbc.sql(SELECT + " WHERE q.subject = :id OR q.answer = ANY (ARRAY(SELECT id FROM business_answer WHERE need = :id))")
+                .param("id", need)
+                .query(ROW)
+                .list();
+    }
+
+    void delete(UUID id) {
+        jdbc.sql("DELETE FROM business_question WHERE id = ?").param(id).update();
+    }
+
     Optional<FirmQuestion> ofAnswer(UUID answer) {
         return jdbc.sql(SELECT + " WHERE q.answer = ?").param(answer).query(ROW).optional();
     }

@@ -62,6 +62,11 @@ public class FirmQuestions {
                 .ifPresent(calls::stop);
     }
 
+    /** The unanswered questions about an encounter. */
+    public List<FirmQuestion> openAbout(UUID encounter) {
+        return table.openAbout(encounter);
+    }
+
     /** What is asked on an amount due and waits for an answer. */
     public List<FirmQuestion> openOn(UUID subject) {
         return table.on(subject).stream().filter(it -> it.closedAt() == null).toList();

@@ -40,7 +40,7 @@ public class WithdrawFirmQuestion
     private final FirmQuestionTable table;
     private final InitiativeAccess access;
     private final TeamAccess team;
-    private final FirmCalls calls;
+    private final QuestionRetraction retraction;
     private final Trail trail;
     private final Clock clock;
 
@@ -48,13 +48,13 @@ public class WithdrawFirmQuestion
             FirmQuestionTable table,
             InitiativeAccess access,
             TeamAccess team,
-            FirmCalls calls,
+            QuestionRetraction retraction,
             Trail trail,
             Clock clock) {
         this.table = table;
         this.access = access;
         this.team = team;
-        this.calls = calls;
+        this.retraction = retraction;
         this.trail = trail;
         this.clock = clock;
     }
@@ -83,8 +83,7 @@ public class WithdrawFirmQuestion
         if (!table.close(question.id(), clock.instant())) {
             throw new StateMoved("problem.question-closed");
         }
-        table.withdraw(question.id());
-        calls.stop(question);
+        retraction.retract(question);
         trail.record(TrailEntry.of(AuditStream.initiative(question.initiative()), "business.question-withdrawn")
                 .with("question", question.id().toString())
                 .with("firm", question.firm().name()));

@@ -179,10 +179,7 @@ public class Erasure {
     @Transactional(propagation = Propagation.MANDATORY)
     public void erase(String kind, UUID id, Ground ground) {
         Known known = known(kind, id);
-        if (!holds.on(known.own()).isEmpty()) {
-            throw new StateMoved(
-                    "problem.erasure-on-hold", holds.on(known.own()).get(0).grounds());
-        }
+        requireNoHold(known);
         Verdict verdict = words.of(known);
         String mark = ErasedWords.MARK + calendar.today() + ": " + ground.mark() + "]";
         ErasedWords erased = erased(known, verdict, mark);
@@ -205,6 +202,20 @@ public class Erasure {
         }
         log.add(new ErasureLog.Line(kind, id, ground, clock.instant()));
         events.publishEvent(new DataErased());
+    }
+
+    /** Deletes the data of a person who was entered by mistake. Other texts keep the name, which may be that of a duplicate. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void discard(String kind, UUID id) {
+        requireNoHold(known(kind, id));
+        of(kind).forget(id, null);
+    }
+
+    private void requireNoHold(Known known) {
+        List<Hold> found = holds.on(known.own());
+        if (!found.isEmpty()) {
+            throw new StateMoved("problem.erasure-on-hold", found.get(0).grounds());
+        }
     }
 
     private static ErasedWords erased(Known known, Verdict verdict, String mark) {

@@ -40,6 +40,11 @@ public record Backing(
                 null);
     }
 
+    /** Whether somebody entered it by hand. The ids of the others are derived from their names. */
+    public boolean added() {
+        return !id.equals(known(initiative, kind, name, ends).id);
+    }
+
     Backing prepared(String how, Instant at) {
         return new Backing(id, initiative, kind, name, ends, how, at);
     }

@@ -6,6 +6,11 @@ import java.util.List;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.StateMoved;
+import org.hito.register.Register;
+import org.hito.register.Registers;
+import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
 /** Declares the backing that lets an initiative continue, and its orderly end. */
@@ -22,7 +27,22 @@ class ContinuityRecords implements RecordDeclaration {
                                 "backing", "operation_backing it", "it.name", "/initiatives/{it.initiative}/continuity")
                         .dated("it.ends"))
                 .events("operation.backing-added", "operation.backing-prepared", "operation.closed-in-order")
+                .amendable("backing", "operation.backing-corrected", "operation.backing-annulled")
                 .processes(READERS, "coming-end")
                 .listedOn("/initiatives/{id}/continuity"));
+    }
+
+    /** A backing that comes from phase I or from a setting is corrected there. */
+    @Bean
+    static Register backingRegister(Registers registers, Initiatives initiatives, PrepareEnds ends, BackingTable table, ComingEnds coming) {
+        return registers
+                .of("backing")
+                .titledBy("it.name")
+                .shownOn("/initiatives/{it.initiative}/continuity")
+                .writableBy(row -> ends.permission(initiatives.get(row.initiative()))
+                        .unless(
+                                table.of(List.of(row.initiative())).stream().anyMatch(it -> it.id().equals(row.id()) && !it.added()),
+                                () -> new StateMoved("problem.backing-derived")))
+                .beforeAnnul(row -> coming.overtaken(row.id()));
     }
 }

@@ -57,6 +57,7 @@ class GoalRecords implements RecordDeclaration {
             .with(new Aspect.Title("SELECT id, name FROM operation_action WHERE id = ANY (:ids)"))
             .notSearchable("A link has no text; its goal and its subject are searchable")
             .events(LINKED, UNLINKED)
+            .refersTo("subject", "it.active")
             .identifiedBy("goalLink", GoalLink::id)
             .audited("regionalGoal", "goal", it -> it.goal().id())
             .audited("goalSubject", "subject", it -> it.subject().id())

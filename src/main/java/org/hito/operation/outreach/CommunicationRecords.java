@@ -14,6 +14,11 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.CommunityCalendar;
+import org.hito.register.Register;
+import org.hito.register.Registers;
+import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
 /** Declares the communications of an initiative. */
@@ -50,11 +55,23 @@ class CommunicationRecords implements RecordDeclaration {
                                 "/initiatives/{it.initiative}/communications")
                         .dated("it.on_day"))
                 .events("operation.communicated")
+                .amendable("communication", "operation.communication-corrected", "operation.communication-annulled")
                 .listedOn("/initiatives/{id}/communications")
                 .files(PageFiles.of(
                         "/initiatives/{id}/communications",
                         "SELECT initiative AS id, initiative, material AS files FROM operation_communication"))
                 .comparedBy(this::comparisons));
+    }
+
+    @Bean
+    static Register communicationRegister(Registers registers, TeamAccess team, CommunityCalendar calendar) {
+        return registers
+                .of("communication")
+                .titledBy("it.told")
+                .listedOn("/initiatives/{it.initiative}/communications")
+                .writableBy(row -> team.permission(row.initiative()))
+                .form("record-communication", "audience", "means", "told", "day=on_day", "reach", "material")
+                .checkedBy((row, answers) -> answers.notAhead("day", calendar));
     }
 
     private List<Comparison> comparisons() {

@@ -1,6 +1,8 @@
 package org.hito.organisation.contact;
 
 import java.util.Map;
+import java.util.UUID;
+import java.util.function.Predicate;
 
 /** Mail to people of organisations who have no account. Implemented where mails are written. */
 public interface ContactMail {
@@ -17,4 +19,7 @@ public interface ContactMail {
      * @param path of the page that it leads to, which needs no sign-in; the consent is taken back at an address of its own
      */
     void write(Contact to, String words, Map<String, String> facts, String path);
+
+    /** Deletes those mails to a contact that have not been sent and whose plain text meets the condition. */
+    void discardUnsent(UUID contact, Predicate<String> text);
 }

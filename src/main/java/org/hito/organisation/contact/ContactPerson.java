@@ -1,6 +1,19 @@
 package org.hito.organisation.contact;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.hito.audit.SealedValues;
 import org.jspecify.annotations.Nullable;
 
 /** Who can be reached, and how. */
-public record ContactPerson(String name, @Nullable String position, String mail, @Nullable String phone) {}
+public record ContactPerson(String name, @Nullable String position, String mail, @Nullable String phone) {
+
+    SealedValues seal() {
+        Map<String, @Nullable String> values = new LinkedHashMap<>();
+        values.put("name", name);
+        values.put("position", position);
+        values.put("mail", mail);
+        values.put("phone", phone);
+        return SealedValues.of(values);
+    }
+}

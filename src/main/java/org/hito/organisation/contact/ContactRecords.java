@@ -21,6 +21,7 @@ class ContactRecords implements RecordDeclaration {
                         "actor.contact-recorded",
                         "actor.earlier-contacts-erased")
                 .events(ReadRule.TEAM, NewsSubscribers.EXPORTED)
+                .amendable(CorrectableContacts.TYPE, CorrectableContacts.CORRECTED, CorrectableContacts.ANNULLED)
                 .referencesOrganisation("organisation")
                 .address("/contacts/{id}")
                 .titledByNameOf("organisation", "organisation"));

@@ -2,12 +2,14 @@ package org.hito.organisation.contact;
 
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.annulment.Annulments;
 import org.hito.audit.SealedValues;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;
@@ -60,7 +62,7 @@ class ContactTable {
     }
 
     List<Contact> of(UUID organisation) {
-        return jdbc.sql(SELECT + " WHERE c.organisation = ? ORDER BY c.recorded_at, c.id")
+        return jdbc.sql(SELECT + " WHERE c.organisation = ? AND " + Annulments.notAnnulled(CorrectableContacts.TYPE, "c.id") + " ORDER BY c.recorded_at, c.id")
                 .param(organisation)
                 .query(ROW)
                 .list();
@@ -133,6 +135,15 @@ class ContactTable {
                 .query(UUID.class)
                 .optional();
         return get(id);
+    }
+
+    void correct(UUID id, ConsentWay obtained, LocalDate consentedOn, SealedValues values) {
+        jdbc.sql("UPDATE actor_contact SET obtained = ?, consented_on = ?, commitment = ? WHERE id = ?")
+                .params(obtained.name(), consentedOn, values.commitment(), id)
+                .update();
+        jdbc.sql("UPDATE actor_contact_value SET salt = ?, data = ? WHERE contact = ?")
+                .params(values.salt(), values.data(), id)
+                .update();
     }
 
     void withdrawn(UUID id, Instant at) {

@@ -1,9 +1,7 @@
 package org.hito.organisation.contact;
 
 import java.time.Clock;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.hito.audit.SealedValues;
 import org.hito.audit.Trail;
@@ -98,19 +96,19 @@ public class RecordContact implements FormCommand<Organisation, Contact> {
         if (organisations.mergedInto(organisation).isPresent()) {
             throw StateMoved.slip("problem.merged-already", subject.name());
         }
-        Map<String, @Nullable String> values = new LinkedHashMap<>();
-        values.put("name", form.name().strip());
-        values.put("position", form.position());
-        values.put("mail", form.mail().strip());
-        values.put("phone", form.phone());
-        SealedValues sealed = SealedValues.of(values);
         DataController controller = community.controller().orElse(null);
+        return add(organisation, form, Contact.textVersion(controller), controller);
+    }
+
+    /** Stores and logs a contact who has agreed to this version of the consent text. */
+    Contact add(UUID organisation, RecordContactForm form, int textVersion, @Nullable DataController controller) {
+        SealedValues sealed = form.person().seal();
         Contact contact = new Contact(
                 UUID.randomUUID(),
                 organisation,
                 null,
                 form.purpose(),
-                Contact.textVersion(controller),
+                textVersion,
                 form.obtained(),
                 form.consentedOn(),
                 people.current().id(),

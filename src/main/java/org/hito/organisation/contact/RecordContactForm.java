@@ -13,4 +13,9 @@ public record RecordContactForm(
         ContactPurpose purpose,
         ConsentWay obtained,
         LocalDate consentedOn,
-        boolean consented) {}
+        boolean consented) {
+
+    ContactPerson person() {
+        return new ContactPerson(name.strip(), position, mail.strip(), phone);
+    }
+}

@@ -8,7 +8,12 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchScope;
 import org.hito.audit.record.Searchable;
+import org.hito.platform.CurrentActor;
 import org.hito.project.register.ProjectAccess;
+import org.hito.project.register.WorkingGroups;
+import org.hito.register.Register;
+import org.hito.register.Registers;
+import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
 /** Declares working groups. */
@@ -40,11 +45,25 @@ class GroupRecords implements RecordDeclaration {
                 .searchable(Searchable.of("group", "project_group it", "it.theme", "/groups/{it.id}")
                         .visibleIf(GroupRecords::seesGroup))
                 .events("project.group-changed", "project.group-closed", "project.group-formed")
+                .amendable("group", "project.group-corrected", "project.group-annulled")
                 .ownedBy("initiative")
                 .page("/groups/{id}")
                 .listedOn("/initiatives/{id}/groups")
                 .titledBy("theme")
                 .linkedBy("group", 150, access::group));
+    }
+
+    /** {@link ChangeWorkingGroup} corrects a group, so this only annuls it. */
+    @Bean
+    static Register groupRegister(Registers registers, ProjectAccess access, WorkingGroups groups, CurrentActor actor) {
+        return registers
+                .of("group")
+                .titledBy("it.theme")
+                .shownOn("/groups/{it.id}")
+                .listedOn("/initiatives/{it.initiative}/groups")
+                .readableBy(row -> access.seesWorkOf(row.initiative()) || groups.groupsOf(actor.person()).contains(row.id()))
+                .writableBy(row -> access.permissionToFormGroups(row.initiative()))
+                .parts("project_group_member");
     }
 
     private static String seesGroup(SearchScope scope) {

@@ -93,7 +93,8 @@ public class CorrectRecord
     @Override
     public Permission permission(AnyRecord record) {
         return records.permission(record)
-                .unless(!record.correctable(), () -> new StateMoved("problem.record-not-correctable"));
+                .unless(!record.correctable(), () -> new StateMoved("problem.record-not-correctable"))
+                .and(record.correctionPermission());
     }
 
     /** Throws unless the current user may correct the record. */

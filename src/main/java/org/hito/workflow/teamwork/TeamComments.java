@@ -6,6 +6,9 @@ import java.util.UUID;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.RecordAccess;
+import org.hito.initiative.Team;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.CurrentActor;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
@@ -27,12 +30,16 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
     private final TeamCommentTable table;
     private final Colleagues colleagues;
     private final RecordAccess access;
+    private final Team team;
+    private final CurrentActor actor;
 
-    TeamComments(List<Commentable> kinds, TeamCommentTable table, Colleagues colleagues, RecordAccess access) {
+    TeamComments(List<Commentable> kinds, TeamCommentTable table, Colleagues colleagues, RecordAccess access, Team team, CurrentActor actor) {
         this.kinds = kinds;
         this.table = table;
         this.colleagues = colleagues;
         this.access = access;
+        this.team = team;
+        this.actor = actor;
     }
 
     public CommentSubject subject(String kind, String id) {
@@ -71,6 +78,12 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
     /** Whether the current user may write comments in this initiative. */
     public boolean mayWrite(UUID initiative) {
         return colleagues.permission(initiative).isGranted();
+    }
+
+    /** Whether the current user is the author of a comment or the director of its initiative. */
+    public boolean mayAnnul(UUID initiative, UUID author) {
+        UUID me = actor.person();
+        return me.equals(author) || team.of(initiative).contains(new Team.Member(initiative, me, TeamRole.DIRECTOR));
     }
 
     /** For the template of a record that has already been loaded. Null if there is nothing to read or to do. */

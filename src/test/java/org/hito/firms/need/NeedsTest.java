@@ -106,6 +106,29 @@ class NeedsTest {
                 .containsExactlyInAnyOrder("Faltan técnicas", "Crédito caro");
     }
 
+    @Test
+    void savingAPhaseFormAgainUndoesNeitherAnAnnulmentNorACorrection() {
+        Stage stage = scene.registered();
+        String name = "Hilos " + UUID.randomUUID();
+        firm(stage, name);
+        String all = "/api/initiatives/" + stage.initiative() + "/needs";
+        List<PhaseNeeds.Named> form = List.of(named("Sobra", name), named("Credito", "Ana Ruiz"));
+        tell(stage, form);
+        String first = send(200, stage, get(all), null);
+        List<String> annulled = JsonPath.read(first, "$.items[?(@.what == 'Sobra')].id");
+        List<String> corrected = JsonPath.read(first, "$.items[?(@.what == 'Credito')].id");
+
+        send(200, stage, post("/api/records/need/" + annulled.get(0) + "/annul"), "{\"grounds\":\"Repetida\"}");
+        send(200, stage, post("/api/records/need/" + corrected.get(0) + "/correct"), "{\"data\":{\"what\":\"Crédito\"},\"grounds\":\"Errata\"}");
+        tell(stage, form);
+        assertThat(ids(send(200, stage, get(all), null))).isEqualTo(corrected);
+
+        tell(stage, form.subList(1, 2));
+        tell(stage, form);
+        assertThat(JsonPath.<List<String>>read(send(200, stage, get(all), null), "$.items[*].what"))
+                .containsExactlyInAnyOrder("Sobra", "Crédito");
+    }
+
     private static PhaseNeeds.Named named(String what, String by) {
         return new PhaseNeeds.Named(what, by, NeedArea.TALENT);
     }

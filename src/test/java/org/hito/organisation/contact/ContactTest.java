@@ -118,6 +118,40 @@ class ContactTest {
         assertThat(offered(stranger, person)).doesNotContain("data-name");
     }
 
+    @Test
+    void aCorrectionConfirmsTheConsentAndKeepsNoEarlierData() {
+        CreationScene.Stage stage = scene.registered();
+        UUID director = stage.director();
+        String firm = actor(stage);
+        String wrong = "Rosa " + UUID.randomUUID();
+        String right = "Rita " + UUID.randomUUID();
+        String id = JsonPath.read(record(201, director, firm, wrong), "$.id");
+        String path = "/records/contact/" + id;
+        String correction = "{\"grounds\":\"Errata\",\"data\":{\"%s\":\"%s\",\"consented\":%s}}";
+
+        assertThat(Answer.of(mvc, 200, get(path + "/correct").with(as.visitor(director)))).contains(wrong);
+        send(422, director, post("/api" + path + "/correct"), correction.formatted("name", right, null));
+        send(422, director, post("/api" + path + "/correct"), correction.formatted("purpose", "NEWS", true));
+        send(200, director, post("/api" + path + "/correct"), correction.formatted("name", right, true));
+        assertThat(textsWith(wrong)).isEmpty();
+        assertThat(textsWith(right)).containsExactly("actor_contact_value");
+        UUID auditor = as.view("auditor").id();
+        assertThat(Answer.of(mvc, 200, get(path).with(as.visitor(auditor)))).doesNotContain(right, "persona@");
+        assertThat(send(200, auditor, get("/api" + path), null)).doesNotContain(right, "persona@");
+        send(403, auditor, post("/api" + path + "/annul"), "{\"grounds\":\"Errata\"}");
+
+        String replacement = JsonPath.read(
+                send(200, director, post("/api" + path + "/correct"), correction.formatted("mail", "rita@ejemplo.org", true)), "$.id");
+        String contacts = "/api/actors/" + firm + "/contacts";
+        assertThat(JsonPath.<List<String>>read(send(200, director, get(contacts), null), "$.items[*].id"))
+                .containsExactly(replacement)
+                .doesNotContain(id);
+
+        send(200, director, post("/api/records/contact/" + replacement + "/annul"), "{\"grounds\":\"Otra empresa\"}");
+        assertThat(JsonPath.<List<Object>>read(send(200, director, get(contacts), null), "$.items")).isEmpty();
+        assertThat(textsWith(right)).isEmpty();
+    }
+
     /** What a field that names a person offers. */
     private String offered(UUID director, String typed) {
         return Answer.of(

@@ -83,7 +83,7 @@ class EncounterPages {
         model.addAttribute("kinds", ResultsBy.values());
         model.addAttribute("results", rows);
         model.addAttribute("currencies", currencies(rows));
-        list(all).addTo(model);
+        list(all).records("event", initiative, Encounter::id).addTo(model);
         return "business/encounters";
     }
 

@@ -60,7 +60,9 @@ class EncounterTasks implements TaskScopes, TaskSubjects, TaskAside {
 
     @Override
     public List<Section> beside(TaskFacts task) {
-        if (!task.process().equals(EncounterModel.ID)) {
+        // A completed task outlives an annulled event.
+        if (!task.process().equals(EncounterModel.ID)
+                || encounters.names(List.of(UUID.fromString(task.businessKey()))).isEmpty()) {
             return List.of();
         }
         Encounter it = encounter(task.businessKey());

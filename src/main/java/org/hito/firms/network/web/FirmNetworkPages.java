@@ -81,7 +81,7 @@ class FirmNetworkPages {
         list.money("business", FirmNetwork::moved, it -> "COP")
                 .heading("firm-network.moved")
                 .total();
-        list.empty("users-group", "firm-network.none", "firm-network.none.text").addTo(model);
+        list.records("network", initiative, FirmNetwork::id).empty("users-group", "firm-network.none", "firm-network.none.text").addTo(model);
         return "business/networks";
     }
 
@@ -113,7 +113,7 @@ class FirmNetworkPages {
                 .unsorted()
                 .drawnBy("business/network :: firms");
         list.money("amount", FirmNetwork.Event::amount, it -> "COP").total();
-        return list.records("event", network.initiative(), FirmNetwork.Event::id)
+        return list.records("network-event", network.initiative(), FirmNetwork.Event::id)
                 .caption("firm-network.done")
                 .empty("firm-network.done.none");
     }

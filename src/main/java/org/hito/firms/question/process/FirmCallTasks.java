@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.briefing.brief.Brief.Line;
 import org.hito.firms.question.FirmAsks;
 import org.hito.firms.question.FirmCalls;
 import org.hito.firms.question.FirmQuestion;
@@ -98,7 +99,12 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
         if (!task.process().equals(FirmCalls.PROCESS)) {
             return List.of();
         }
-        FirmQuestion it = question(task.businessKey());
+        // A completed task outlives the question if its need or event is annulled.
+        List<FirmQuestion> found = questions.ofTasks(List.of(UUID.fromString(task.businessKey())));
+        if (found.isEmpty()) {
+            return List.of();
+        }
+        FirmQuestion it = found.get(0);
         List<Line> lines = new ArrayList<>();
         lines.add(new Line(
                 it.firm().name(),

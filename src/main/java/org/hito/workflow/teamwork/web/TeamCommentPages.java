@@ -74,7 +74,7 @@ class TeamCommentPages {
                 .drawnBy("inbox/comments :: mentions");
         list.records("comment", initiative, TeamComment::id)
                 .writable(comments.mayWrite(initiative))
-                .selectable(it -> it.author().equals(actor.person()))
+                .selectable(it -> comments.mayAnnul(initiative, it.author()))
                 .empty("comment.none")
                 .addTo(model);
         return "inbox/comments";

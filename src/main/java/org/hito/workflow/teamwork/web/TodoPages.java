@@ -87,7 +87,8 @@ class TodoPages {
         model.addAttribute("initiative", frames.of(initiative));
         boolean mayAdd = commands.permits(AddTodo.class, initiative);
         model.addAttribute("mayAdd", mayAdd);
-        list.action(done ? "todo.reopen" : "todo.complete", done ? "/todos/reopen" : "/todos/complete")
+        list.records("todo", initiative.id(), Todo::id)
+                .action(done ? "todo.reopen" : "todo.complete", done ? "/todos/reopen" : "/todos/complete")
                 .writable(mayAdd)
                 .addTo(model);
         return "inbox/todos";

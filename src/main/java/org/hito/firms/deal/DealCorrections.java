@@ -1,0 +1,68 @@
+package org.hito.firms.deal;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.hito.firms.encounter.Encounter;
+import org.hito.firms.encounter.Encounters;
+import org.hito.form.FieldError;
+import org.hito.organisation.enrolment.Participation;
+import org.hito.platform.Ids;
+import org.hito.register.StoredRow;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormPrefill;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Adapts the form of a sale to its origin, and applies the rules under which it was recorded. */
+@Component
+class DealCorrections {
+
+    private static final String ALWAYS = "=true";
+    private static final String BUYER = "buyer";
+
+    private final Encounters encounters;
+    private final EncounterFirms firms;
+    private final Participation participation;
+
+    DealCorrections(Encounters encounters, EncounterFirms firms, Participation participation) {
+        this.encounters = encounters;
+        this.firms = firms;
+        this.participation = participation;
+    }
+
+    /** A sale at an event has no channel. One that the firm reported itself has no buyer and no description either. */
+    FormPrefill options(StoredRow deal) {
+        Optional<Encounter> event = event(deal);
+        if (event.isEmpty()) {
+            return new FormPrefill(null, Map.of("firms", participation.options(deal.initiative())));
+        }
+        Map<String, String> hidden = deal.text("question").isEmpty()
+                ? Map.of("channel", ALWAYS)
+                : Map.of("channel", ALWAYS, BUYER, ALWAYS, "what", ALWAYS);
+        return new FormPrefill(null, Map.of("firms", firms.options(event.get())), hidden);
+    }
+
+    List<FieldError> errors(StoredRow deal, Answers answers) {
+        List<FieldError> errors = new ArrayList<>();
+        event(deal).ifPresent(it -> errors.addAll(answers.notBefore("day", it.firstDay())));
+        String seller = answers.text("seller").orElse(deal.text("seller"));
+        answers.text(BUYER).ifPresent(it -> errors.addAll(firms.withItself(deal.initiative(), seller, BUYER, it)));
+        return errors;
+    }
+
+    /** A changed name is looked up in the register again. */
+    void resolveBuyer(StoredRow deal, ObjectNode columns) {
+        String name = columns.path("buyer_name").asString("");
+        if (!name.isEmpty() && !name.equals(deal.text("buyer_name"))) {
+            Party buyer = firms.party(deal.initiative(), name);
+            columns.put(BUYER, Objects.toString(buyer.id(), null)).put("buyer_name", buyer.name());
+        }
+    }
+
+    private Optional<Encounter> event(StoredRow deal) {
+        return Ids.find(deal.text("encounter")).map(encounters::known);
+    }
+}

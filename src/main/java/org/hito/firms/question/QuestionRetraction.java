@@ -1,0 +1,59 @@
+package org.hito.firms.question;
+
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.hito.firms.need.NeedWithdrawn;
+import org.hito.organisation.contact.ContactMail;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Retracts questions to firms: their tasks to call end, their links stop working, and their unsent mails are discarded. */
+@Component
+public class QuestionRetraction {
+
+    private static final Pattern LINK = Pattern.compile("/firms/([\\w-]+)");
+
+    private final FirmQuestionTable table;
+    private final FirmCalls calls;
+    private final ContactMail mail;
+
+    QuestionRetraction(FirmQuestionTable table, FirmCalls calls, ContactMail mail) {
+        this.table = table;
+        this.calls = calls;
+        this.mail = mail;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(NeedWithdrawn event) {
+        for (FirmQuestion question : table.aboutNeed(event.need())) {
+            retract(question);
+            table.delete(question.id());
+        }
+    }
+
+    /** The rows stay, because they are parts of the event and are annulled with it. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void ofEncounter(UUID encounter) {
+        table.aboutEncounter(encounter).forEach(this::retract);
+    }
+
+    void retract(FirmQuestion question) {
+        UUID contact = question.contact();
+        if (contact != null) {
+            mail.discardUnsent(contact, text -> linksTo(text, question));
+        }
+        table.withdraw(question.id());
+        calls.stop(question);
+    }
+
+    /** Only the hash of a link is stored, so the links of the mail are looked up. */
+    private boolean linksTo(String text, FirmQuestion question) {
+        return LINK.matcher(text)
+                .results()
+                .flatMap(it -> table.behind(it.group(1)).stream())
+                .anyMatch(it -> it.id().equals(question.id()));
+    }
+}

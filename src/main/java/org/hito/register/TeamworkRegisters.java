@@ -1,0 +1,36 @@
+package org.hito.register;
+
+import org.hito.workflow.teamwork.TeamworkCorrections;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The registers of to-dos and comments. They are declared here because this module depends on theirs. */
+@Configuration(proxyBeanMethods = false)
+class TeamworkRegisters {
+
+    @Bean
+    Register todoRegister(Registers registers, TeamworkCorrections teamwork) {
+        return registers
+                .of("todo")
+                .titledBy("it.title")
+                .shownOn("/todos/{it.id}")
+                .listedOn("/initiatives/{it.initiative}/todos")
+                .writableBy(row -> teamwork.todoPermission(row.id()))
+                .form("edit-todo", "title", "assignee", "due", "details")
+                .prefilledBy(row -> teamwork.todoOptions(row.initiative()))
+                .afterChange(row -> teamwork.todoChanged(row.id(), row.id("assignee")));
+    }
+
+    @Bean
+    Register commentRegister(Registers registers, TeamworkCorrections teamwork) {
+        return registers
+                .of("comment")
+                .titledBy("it.text")
+                .shownOn("/comments/{it.subject_kind}/{it.subject}")
+                .listedOn("/initiatives/{it.initiative}/comments")
+                .writableBy(row -> teamwork.commentAnnulment(row.initiative(), row.id("author")))
+                .correctableBy(row -> teamwork.commentCorrection(row.id("author")))
+                .form("edit-comment", "text")
+                .afterChange(row -> teamwork.commentChanged(row.text("subject_kind"), row.id("subject")));
+    }
+}

@@ -1,0 +1,32 @@
+package org.hito.operation.outreach;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.annulment.RecordSample;
+import org.hito.finance.MoneyScene;
+
+/** A communication with a wrong text, means, date and reach. */
+class CommunicationSample implements RecordSample {
+
+    @Override
+    public String type() {
+        return "communication";
+    }
+
+    @Override
+    public Mistake prepare(MoneyScene scene) {
+        Map<String, Object> data =
+                Map.of("audience", "FIRMS", "means", List.of("WEBSITE"), "told", "Feria de marzo", "day", scene.today, "reach", 900);
+        return new Mistake(
+                () -> scene.submit(201, scene.path() + "/communications", data).path("id").asString(),
+                Map.of("told", "Feria de abril", "means", List.of("PRESS", "BROCHURE"), "day", scene.today.minusDays(2), "reach", 90),
+                id -> "/initiatives/" + scene.stage.initiative() + "/communications",
+                "Feria de marzo",
+                "Feria de abril");
+    }
+
+    @Override
+    public List<String> unchanged(MoneyScene scene) {
+        return List.of(scene.path() + "/communications");
+    }
+}

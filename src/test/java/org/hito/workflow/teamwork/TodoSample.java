@@ -1,0 +1,31 @@
+package org.hito.workflow.teamwork;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.annulment.RecordSample;
+import org.hito.finance.MoneyScene;
+
+/** A to-do with a wrong title and due date. */
+class TodoSample implements RecordSample {
+
+    @Override
+    public String type() {
+        return "todo";
+    }
+
+    @Override
+    public Mistake prepare(MoneyScene scene) {
+        Map<String, Object> todo = Map.of("title", "Llamar al banco", "assignee", scene.stage.director(), "due", scene.today.plusDays(5));
+        return new Mistake(
+                () -> scene.submit(201, scene.path() + "/todos", todo).path("id").asString(),
+                Map.of("title", "Llamar al fondo", "due", scene.today.plusDays(9), "details", "Por la mañana"),
+                id -> "/todos/" + id,
+                "Llamar al banco",
+                "Llamar al fondo");
+    }
+
+    @Override
+    public List<String> unchanged(MoneyScene scene) {
+        return List.of(scene.path() + "/todos");
+    }
+}
