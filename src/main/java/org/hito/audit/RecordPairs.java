@@ -129,6 +129,9 @@ final class RecordPairs {
             amendByValues(pair(stream, Map.of()).told, seq, amendment);
             return;
         }
+        if (amendment.annuls()) {
+            pairs.values().removeIf(it -> isPartOf(it, amendment));
+        }
         List<Key> about = pairs.keySet().stream()
                 .filter(it -> it.ids.contains(amendment.record()) && it.stream.equals(stream))
                 .toList();
@@ -139,6 +142,12 @@ final class RecordPairs {
                 told.forEach(it -> pair.told.add(corrected(it, seq, amendment)));
             }
         }
+    }
+
+    /** A part that is identified by its own id names its record in a field that is called like the record's type. */
+    private static boolean isPartOf(Pair pair, Amendment amendment) {
+        return pair.told.stream()
+                .anyMatch(it -> amendment.record().equals(it.value(amendment.type().name()).read));
     }
 
     /** Entries without an id are told apart by their values. Older ones may lack some, so the fullest match wins. */

@@ -189,7 +189,7 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
-    /** The same form without these fields. Paths that the form does not have are ignored. */
+    /** The same form without these fields, and without groups that are left empty. Paths that the form does not have are ignored. */
     public FormSchema without(String... paths) {
         ObjectNode copy = json();
         for (String path : paths) {
@@ -218,6 +218,7 @@ public final class FormSchema {
         if (parent.path("components") instanceof ArrayNode children) {
             children.removeIf(field::equals);
             children.forEach(child -> remove(child, field));
+            children.removeIf(child -> child.path("components") instanceof ArrayNode inner && inner.isEmpty());
         }
     }
 

@@ -1,10 +1,15 @@
 package org.hito.register;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -12,6 +17,8 @@ import java.util.function.Supplier;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.record.Searchable;
 import org.hito.form.FieldError;
+import org.hito.form.FormOption;
+import org.hito.form.FormSchema;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -22,6 +29,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.support.JdbcUtils;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -37,6 +45,13 @@ public final class Register implements Correctable<StoredRow> {
     public interface Rules {
 
         List<FieldError> check(StoredRow stored, Answers answers);
+    }
+
+    /** Sees a correction or an annulment with its reasons, before anything is stored. It may throw. */
+    public interface Announcement {
+
+        /** @param columns the new values; empty for an annulment */
+        void announce(StoredRow stored, ObjectNode columns, String grounds);
     }
 
     private final String name;
@@ -57,6 +72,11 @@ public final class Register implements Correctable<StoredRow> {
     private Consumer<StoredRow> beforeAnnul = row -> {};
     private Consumer<StoredRow> afterChange = row -> {};
     private Set<String> parts = Set.of();
+    private Announcement announcement = (row, columns, grounds) -> {};
+    private BiConsumer<StoredRow, ObjectNode> beforeShow = (row, columns) -> {};
+    private BiFunction<StoredRow, FormSchema, FormSchema> adjustment = (row, schema) -> schema;
+    private BiPredicate<StoredRow, ObjectNode> partsWriter = (row, columns) -> false;
+    private final Map<String, Function<String, Optional<FormOption>>> openChoices = new HashMap<>();
 
     Register(String name, Supplier<RowChanges> changes) {
         this.name = name;
@@ -125,6 +145,35 @@ public final class Register implements Correctable<StoredRow> {
     /** The options and the currency of the form. Any reader of the record may cause this call. */
     public Register prefilledBy(Function<StoredRow, FormPrefill> options) {
         prefill = options;
+        return this;
+    }
+
+    /** Changes the form for one record, for example to give its numbers a unit. */
+    public Register adjustedBy(BiFunction<StoredRow, FormSchema, FormSchema> change) {
+        adjustment = change;
+        return this;
+    }
+
+    /** A choice that also accepts values that the form does not list, such as any firm by its tax id. */
+    public Register openChoice(String key, Function<String, Optional<FormOption>> lookup) {
+        openChoices.put(key, lookup);
+        return this;
+    }
+
+    /** Receives a copy of the columns before they fill the form. It may convert them, or add the values of parts. */
+    public Register beforeShow(BiConsumer<StoredRow, ObjectNode> hook) {
+        beforeShow = hook;
+        return this;
+    }
+
+    /** Stores the new values that belong to parts, removes them from the columns, and returns whether any changed. */
+    public Register partsSavedBy(BiPredicate<StoredRow, ObjectNode> writer) {
+        partsWriter = writer;
+        return this;
+    }
+
+    public Register announcedBy(Announcement hook) {
+        announcement = hook;
         return this;
     }
 
@@ -232,15 +281,28 @@ public final class Register implements Correctable<StoredRow> {
 
     @Override
     public TaskForms.Handed form(StoredRow row) {
-        return changes.get().form(Objects.requireNonNull(formId), fields, prefill.apply(row), row);
+        StoredRow shown = new StoredRow(row.id(), row.owner(), row.title(), row.page(), row.list(), row.columns().deepCopy());
+        beforeShow.accept(row, shown.columns());
+        TaskForms.Handed form = changes.get().form(Objects.requireNonNull(formId), fields, prefill.apply(row), shown);
+        return form.offering(adjustment.apply(row, form.schema()));
     }
 
     @Override
     public UUID correct(StoredRow row, FormInput input, String grounds) {
-        ObjectNode answers = input.validate(ObjectNode.class, it -> rules.check(row, it));
+        ObjectNode sent = input.raw().deepCopy();
+        TaskForms.Handed form = input.form();
+        for (var choice : openChoices.entrySet()) {
+            Optional<FormOption> named = sent.path(choice.getKey()).asStringOpt().flatMap(choice.getValue());
+            if (named.isPresent()) {
+                sent.put(choice.getKey(), named.get().value());
+                form = form.choosing(choice.getKey(), named.get());
+            }
+        }
+        ObjectNode answers = input.validate(form, sent, ObjectNode.class, it -> rules.check(row, it));
         ObjectNode columns = fields.columns(input.form().schema(), answers);
         beforeSave.accept(row, columns);
-        changes.get().correct(name, described(), row, columns, grounds, input.evidence());
+        announcement.announce(row, columns, grounds);
+        changes.get().correct(name, described(), row, columns, partsWriter, grounds, input.evidence());
         afterChange.accept(row);
         return row.id();
     }
@@ -248,6 +310,7 @@ public final class Register implements Correctable<StoredRow> {
     @Override
     public void annul(StoredRow row, String grounds) {
         beforeAnnul.accept(row);
+        announcement.announce(row, JsonNodeFactory.instance.objectNode(), grounds);
         changes.get().annul(name, parts, row, grounds);
         afterChange.accept(row);
     }

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.hito.annulment.Annulment;
 import org.hito.annulment.Annulments;
@@ -114,11 +115,12 @@ class RowChanges {
     }
 
     /** @param evidence the SHA-256 of each file in the form */
-    void correct(String name, String described, StoredRow row, ObjectNode columns, String grounds, Map<String, String> evidence) {
+    void correct(String name, String described, StoredRow row, ObjectNode columns, BiPredicate<StoredRow, ObjectNode> partsWriter, String grounds, Map<String, String> evidence) {
         Amendments.Declared declared = amendments.get(name);
         String table = declared.records().table();
         Amendments.Snapshot before = amendments.snapshot(declared, row.stream(), row.id());
-        if (!store.update(table, row.id(), columns)) {
+        boolean partsChanged = partsWriter.test(row, columns);
+        if (!store.update(table, row.id(), columns) && !partsChanged) {
             throw StateMoved.slip("problem.record-unchanged");
         }
         Amendments.Snapshot after = amendments.snapshot(declared, row.stream(), row.id());

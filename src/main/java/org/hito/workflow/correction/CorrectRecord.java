@@ -63,12 +63,15 @@ public class CorrectRecord
             return form.offering(form.schema().correcting(form.initial()));
         }
 
-        /** A read-only field takes its value from the form, and is an error if it is sent. */
+        /** A read-only field takes its value from the form, and is an error if it is sent. A stored value that no longer applies is dropped. */
         ObjectNode overlay(TaskForms.Handed form, ObjectNode changes) {
             Map<String, String> aliases = type.aliases(record);
             ObjectNode data = form.initial().deepCopy();
             form.schema().fields().stream().filter(FormField::readonly).forEach(it -> data.remove(it.key()));
             changes.forEachEntry((key, value) -> data.set(aliases.getOrDefault(key, key), value));
+            FormField.flatten(form.schema().fields()).stream()
+                    .filter(it -> !changes.has(it.key()) && it.isHiddenBy(data))
+                    .forEach(it -> data.remove(it.key()));
             return data.removeNulls();
         }
 
