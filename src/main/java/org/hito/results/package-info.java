@@ -4,6 +4,7 @@
  */
 @ApplicationModule(
         allowedDependencies = {
+            "annulment",
             "audit",
             "audit :: *",
             "command",
@@ -19,6 +20,7 @@
             "organisation",
             "organisation :: *",
             "platform",
+            "register",
             "spreadsheet :: *",
             "workflow",
             "workflow :: *"

@@ -35,7 +35,11 @@ import org.hito.audit.record.TrailedRows;
 import org.hito.finance.receivable.ChargeChange;
 import org.hito.finance.receivable.ChargeList;
 import org.hito.finance.receivable.Payment;
+import org.hito.initiative.TeamAccess;
+import org.hito.register.Register;
+import org.hito.register.Registers;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -77,11 +81,17 @@ class ChargeRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(
                 RecordType.of("service", "cluster_service")
-                        .comparedAs("service")
+                        .comparedBy(this::serviceComparisons)
                         .readableBy(READERS)
                         .searchable(Searchable.of("service", "cluster_service it", "it.name", "/services/{it.id}"))
                         .events("actor.service-registered", "actor.service-retired")
-                        .retainedAs(MONEY, "actor.service-registered", "actor.service-retired")
+                        .amendable("service", "actor.service-corrected", "actor.service-annulled")
+                        .retainedAs(
+                                MONEY,
+                                "actor.service-registered",
+                                "actor.service-retired",
+                                "actor.service-corrected",
+                                "actor.service-annulled")
                         .ownedBy("initiative")
                         .page("/services/{id}")
                         .listedOn("/initiatives/{id}/services")
@@ -134,6 +144,7 @@ class ChargeRecords implements RecordDeclaration {
                                 .on("annulled", "actor.payment-annulled")
                                 .visibleToTeam())
                         .events(ReadRule.DELIVERY, "actor.service-delivered")
+                        .amendable(DELIVERY, "actor.delivery-corrected", "actor.delivery-annulled")
                         .retainedAs(MONEY)
                         .ownedBy("(SELECT initiative FROM cluster_service WHERE id = it.service)")
                         .referencesOrganisation("organisation")
@@ -164,6 +175,18 @@ class ChargeRecords implements RecordDeclaration {
                                 "organisation"))
                         .shownOn(this::summary)
                         .comparedBy(this::comparisons));
+    }
+
+    /** A delivery keeps the line and the price of its day, so a correction concerns later ones only. */
+    @Bean
+    static Register serviceRegister(Registers registers, TeamAccess team) {
+        return registers
+                .of("service")
+                .titledBy("it.name")
+                .shownOn("/services/{it.id}")
+                .listedOn("/initiatives/{it.initiative}/services")
+                .writableBy(row -> team.permission(row.initiative()))
+                .form("register-service", "name", "line", "charging", "price", "currency", "description");
     }
 
     private List<Comparison> comparisons() {
@@ -240,6 +263,20 @@ class ChargeRecords implements RecordDeclaration {
                                 new Changes())
                         .since("amountBefore", "payByBefore", "grounds"),
                 new Comparison(
+                                PAYMENT,
+                                Set.of("actor.service-paid"),
+                                List.of(PAYMENT),
+                                List.of(DELIVERY, "amount", "day", "documents", RECORDED, AUTHOR),
+                                LAST,
+                                of(
+                                        "SELECT p.id AS payment, p.delivery, s.initiative, p.amount, p.day, p.recorded_by AS actor, p.recorded_at AS \"recordedAt\", to_jsonb(p.evidence)::text AS \"documents:json\""
+                                                + OF_SERVICE + " JOIN service_payment p ON p.delivery = d.id"))
+                        .since(DELIVERY, "documents", RECORDED));
+    }
+
+    private List<Comparison> serviceComparisons() {
+        return List.of(
+                new Comparison(
                                 "service",
                                 Set.of("actor.service-retired"),
                                 List.of("id"),
@@ -262,17 +299,7 @@ class ChargeRecords implements RecordDeclaration {
                                         "id",
                                         "SELECT id, initiative, name AS service, line, charging, price, currency, description FROM cluster_service"),
                                 Reading::unlessErased)
-                        .since("description"),
-                new Comparison(
-                                PAYMENT,
-                                Set.of("actor.service-paid"),
-                                List.of(PAYMENT),
-                                List.of(DELIVERY, "amount", "day", "documents", RECORDED, AUTHOR),
-                                LAST,
-                                of(
-                                        "SELECT p.id AS payment, p.delivery, s.initiative, p.amount, p.day, p.recorded_by AS actor, p.recorded_at AS \"recordedAt\", to_jsonb(p.evidence)::text AS \"documents:json\""
-                                                + OF_SERVICE + " JOIN service_payment p ON p.delivery = d.id"))
-                        .since(DELIVERY, "documents", RECORDED));
+                        .since("description"));
     }
 
     /** A payment that was moved is missed where it was made, too. */

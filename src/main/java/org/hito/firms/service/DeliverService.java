@@ -1,7 +1,6 @@
 package org.hito.firms.service;
 
 import java.time.Clock;
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,7 +24,6 @@ import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.hito.platform.web.Moments;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -64,7 +62,6 @@ public class DeliverService
     private final TeamAccess access;
     private final ServiceTable services;
     private final DeliveryTable deliveries;
-    private final OverrideTable overrides;
     private final OnceInAWindow window;
     private final FirmChoice choice;
     private final Participation participation;
@@ -73,7 +70,6 @@ public class DeliverService
     private final ServiceTrail trail;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
-    private final Moments moments;
     private final Clock clock;
     private final JsonMapper json;
 
@@ -81,7 +77,6 @@ public class DeliverService
             TeamAccess access,
             ServiceTable services,
             DeliveryTable deliveries,
-            OverrideTable overrides,
             OnceInAWindow window,
             FirmChoice choice,
             Participation participation,
@@ -90,13 +85,11 @@ public class DeliverService
             ServiceTrail trail,
             CurrentActor currentActor,
             CommunityCalendar calendar,
-            Moments moments,
             Clock clock,
             JsonMapper json) {
         this.access = access;
         this.services = services;
         this.deliveries = deliveries;
-        this.overrides = overrides;
         this.window = window;
         this.choice = choice;
         this.participation = participation;
@@ -105,7 +98,6 @@ public class DeliverService
         this.trail = trail;
         this.currentActor = currentActor;
         this.calendar = calendar;
-        this.moments = moments;
         this.clock = clock;
         this.json = json;
     }
@@ -218,7 +210,7 @@ public class DeliverService
         if (!deliveries.lockFirm(firm)) {
             throw new NotFound("problem.actor-not-found");
         }
-        UUID override = service.free() ? allowed(service, firm, form.day()) : null;
+        UUID override = service.free() ? window.exceptionFor(service.id(), service.line(), firm, form.day(), null) : null;
         if (service.free()) {
             participation.mustTakePart(service.initiative(), firm);
         }
@@ -253,18 +245,5 @@ public class DeliverService
         List<FieldError> errors = new ArrayList<>(answers.notAhead("day", calendar));
         answers.day("day").ifPresent(day -> errors.addAll(answers.notBefore(PriceTerms.FIELD, day)));
         return errors;
-    }
-
-    /** The decision of the council that this delivery makes use of, if it needs one. */
-    private @Nullable UUID allowed(ClusterService service, UUID firm, LocalDate day) {
-        Optional<ServiceDelivery> earlier = window.inTheWay(firm, service.line(), day);
-        if (earlier.isEmpty()) {
-            return null;
-        }
-        return overrides
-                .usable(service.id(), firm)
-                .map(ServiceOverride::id)
-                .orElseThrow(() -> new ServiceAlreadyGiven(
-                        earlier.get(), moments.day(earlier.get().day()), window.months()));
     }
 }

@@ -55,12 +55,19 @@ class DeliveryTable {
         return locks.lock(organisation);
     }
 
-    /** The last free delivery of the line to the firm between two days, both left out. */
-    Optional<ServiceDelivery> free(UUID organisation, ServiceLine line, LocalDate after, LocalDate before) {
-        return jdbc.sql(SELECT
-                        + " WHERE d.organisation = ? AND d.line = ? AND d.free AND d.day > ? AND d.day < ?"
+    /**
+     * The last free delivery of the line to the firm between two days, both left out.
+     *
+     * @param corrected a delivery that is ignored, as are those that the council allowed in spite of it; or null
+     */
+    Optional<ServiceDelivery> free(UUID organisation, ServiceLine line, LocalDate after, LocalDate before, @Nullable UUID corrected) {
+        return jdbc.sql(SELECT + " WHERE d.organisation = ? AND d.line = ? AND d.free AND d.day > ? AND d.day < ?"
+                        + " AND d.id IS DISTINCT FROM ?::uuid"
+                        + " AND NOT EXISTS (SELECT 1 FROM service_override v WHERE v.id = d.override AND v.earlier = ?::uuid)"
                         + " AND i.exclusion IS NULL ORDER BY d.day DESC, d.recorded_at DESC LIMIT 1")
                 .params(organisation, line.name(), after, before)
+                .param(corrected)
+                .param(corrected)
                 .query(ROW)
                 .optional();
     }
@@ -77,6 +84,14 @@ class DeliveryTable {
 
     Optional<ServiceDelivery> find(UUID id) {
         return jdbc.sql(SELECT + " WHERE d.id = ?").param(id).query(ROW).optional();
+    }
+
+    /** The payments for a delivery that are not annulled. */
+    List<UUID> payments(UUID delivery) {
+        return jdbc.sql("SELECT id FROM finance_payment WHERE delivery = ? ORDER BY day, id")
+                .param(delivery)
+                .query(UUID.class)
+                .list();
     }
 
     /** All that a firm was given, the newest first. */

@@ -4,6 +4,8 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
@@ -15,10 +17,14 @@ public class OnceInAWindow {
 
     private final WindowMonths months;
     private final DeliveryTable deliveries;
+    private final OverrideTable overrides;
+    private final Moments moments;
 
-    OnceInAWindow(WindowMonths months, DeliveryTable deliveries) {
+    OnceInAWindow(WindowMonths months, DeliveryTable deliveries, OverrideTable overrides, Moments moments) {
         this.months = months;
         this.deliveries = deliveries;
+        this.overrides = overrides;
+        this.moments = moments;
     }
 
     public int months() {
@@ -27,7 +33,27 @@ public class OnceInAWindow {
 
     /** The delivery that stands in the way of another one on this day. */
     Optional<ServiceDelivery> inTheWay(UUID firm, ServiceLine line, LocalDate day) {
-        return deliveries.free(firm, line, day.minusMonths(months()), day.plusMonths(months()));
+        return inTheWay(firm, line, day, null);
+    }
+
+    private Optional<ServiceDelivery> inTheWay(UUID firm, ServiceLine line, LocalDate day, @Nullable UUID corrected) {
+        return deliveries.free(firm, line, day.minusMonths(months()), day.plusMonths(months()), corrected);
+    }
+
+    /**
+     * The council's exception that a free delivery uses, or null if it needs none. The caller holds the lock of the firm.
+     *
+     * @param corrected the delivery itself, if it is stored already
+     * @throws ServiceAlreadyGiven if it needs an exception and there is none
+     */
+    @Nullable
+    UUID exceptionFor(UUID service, ServiceLine line, UUID firm, LocalDate day, @Nullable UUID corrected) {
+        return inTheWay(firm, line, day, corrected)
+                .map(earlier -> overrides
+                        .usable(service, firm)
+                        .map(ServiceOverride::id)
+                        .orElseThrow(() -> new ServiceAlreadyGiven(earlier, moments.day(earlier.day()), months())))
+                .orElse(null);
     }
 
     /** Firms that have had the line of late. */

@@ -38,6 +38,11 @@ public class BaselineChanges {
                 .optional();
     }
 
+    /** Whether the council was ever asked about the indicator. */
+    boolean exist(UUID indicator) {
+        return !jdbc.sql(SELECT + "WHERE indicator = ?").param(indicator).query(ROW).list().isEmpty();
+    }
+
     Optional<BaselineChange> ofItem(UUID item) {
         return jdbc.sql(SELECT + "WHERE item = ?").param(item).query(ROW).optional();
     }

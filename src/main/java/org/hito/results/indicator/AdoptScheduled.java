@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.annulment.Annulments;
 import org.hito.initiative.InitiativeOperating;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.Actor;
@@ -32,6 +33,7 @@ class AdoptScheduled {
     private final CurrentActor currentActor;
     private final TransactionTemplate transaction;
     private final Clock clock;
+    private final Annulments annulments;
 
     AdoptScheduled(
             FormEntries entries,
@@ -41,7 +43,7 @@ class AdoptScheduled {
             IndicatorTrail trail,
             CurrentActor currentActor,
             TransactionTemplate transaction,
-            Clock clock) {
+            Clock clock, Annulments annulments) {
         this.entries = entries;
         this.initiatives = initiatives;
         this.responsible = responsible;
@@ -50,11 +52,15 @@ class AdoptScheduled {
         this.currentActor = currentActor;
         this.transaction = transaction;
         this.clock = clock;
+        this.annulments = annulments;
     }
 
+    /** An initiative whose indicators were all annulled does not get them again. */
     @EventListener
     void ready(ApplicationReadyEvent event) {
-        List<UUID> unmeasured = table.unmeasured();
+        List<UUID> unmeasured = table.unmeasured().stream()
+                .filter(it -> annulments.page(it, "indicator", null, 1).items().isEmpty())
+                .toList();
         if (!unmeasured.isEmpty()) {
             currentActor.as(Actor.PROCESS, () -> {
                 unmeasured.forEach(it -> transaction.executeWithoutResult(status -> adopt(it)));

@@ -18,7 +18,6 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.PlainName;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.CommandForm;
 import org.hito.workflow.task.FormCommand;
@@ -52,6 +51,7 @@ public class DefineIndicator implements FormCommand<Initiative, Indicator>, Subj
     private final Clock clock;
     private final JsonMapper json;
     private final InitiativeAccess initiatives;
+    private final Indicators indicators;
 
     DefineIndicator(
             TeamAccess access,
@@ -61,7 +61,7 @@ public class DefineIndicator implements FormCommand<Initiative, Indicator>, Subj
             CommunityCalendar calendar,
             Clock clock,
             JsonMapper json,
-            InitiativeAccess initiatives) {
+            InitiativeAccess initiatives, Indicators indicators) {
         this.access = access;
         this.responsible = responsible;
         this.table = table;
@@ -70,6 +70,7 @@ public class DefineIndicator implements FormCommand<Initiative, Indicator>, Subj
         this.clock = clock;
         this.json = json;
         this.initiatives = initiatives;
+        this.indicators = indicators;
     }
 
     /** Unlike with other forms of an initiative, a request that names no initiative is answered with 404. */
@@ -159,19 +160,9 @@ public class DefineIndicator implements FormCommand<Initiative, Indicator>, Subj
 
     private List<FieldError> wrong(UUID initiative, Answers answers) {
         List<FieldError> errors = new ArrayList<>(answers.notAhead("baselineDate", calendar));
-        answers.text("name").ifPresent(it -> errors.addAll(taken(initiative, it)));
+        answers.text("name").ifPresent(it -> errors.addAll(indicators.nameTaken(initiative, it)));
         answers.day("baselineDate").ifPresent(it -> errors.addAll(TargetDays.after(it, answers)));
         return errors;
-    }
-
-    /** Plans, projects and spreadsheets know an indicator by its name alone. */
-    private List<FieldError> taken(UUID initiative, String name) {
-        return table.of(List.of(initiative)).stream()
-                .filter(it -> PlainName.of(it.name()).equals(PlainName.of(name)))
-                .findFirst()
-                .map(it -> new FieldError("name", "option", Map.of("kind", "indicator-named", "limit", it.name())))
-                .stream()
-                .toList();
     }
 
     private static @Nullable Baseline baseline(DefineIndicatorForm form) {

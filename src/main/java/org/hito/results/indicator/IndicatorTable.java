@@ -131,6 +131,13 @@ class IndicatorTable {
         }
     }
 
+    void replaceTargets(UUID indicator, int series, List<Target> targets) {
+        jdbc.sql("DELETE FROM results_target WHERE indicator = ? AND series = ?")
+                .params(indicator, series)
+                .update();
+        aim(indicator, series, 0, targets);
+    }
+
     void freeze(UUID indicator, int series, Baseline baseline) {
         jdbc.sql(
                         """

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.form.FieldError;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
+import org.hito.platform.PlainName;
 import org.hito.platform.past.Past;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
@@ -91,5 +93,21 @@ public class Indicators {
     @Transactional(propagation = Propagation.MANDATORY)
     public void begin(Indicator it, Baseline baseline, List<Target> targets) {
         table.begin(it.id(), new Series(it.running().number() + 1, baseline, targets, clock.instant()));
+    }
+
+    /** Corrects the targets of the running series. The caller holds the lock and writes the audit entry. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void replaceTargets(Indicator it, List<Target> targets) {
+        table.replaceTargets(it.id(), it.running().number(), targets);
+    }
+
+    /** The error of the field {@code name} if an indicator has it already. Plans, projects and spreadsheets use the name alone. */
+    public List<FieldError> nameTaken(UUID initiative, String name) {
+        return all(initiative).stream()
+                .filter(it -> PlainName.of(it.name()).equals(PlainName.of(name)))
+                .findFirst()
+                .map(it -> new FieldError("name", "option", Map.of("kind", "indicator-named", "limit", it.name())))
+                .stream()
+                .toList();
     }
 }

@@ -26,7 +26,7 @@ public class Responsible {
     }
 
     /** Professionals first: content and follow-up are theirs (Q29). */
-    List<PersonView> of(UUID initiative) {
+    public List<PersonView> of(UUID initiative) {
         List<Team.Member> members = team.of(initiative).stream()
                 .filter(it -> it.role() != TeamRole.SECRETARY)
                 .sorted(Comparator.comparing(Team.Member::role).reversed())
@@ -44,7 +44,7 @@ public class Responsible {
         return of(initiative).stream().map(PersonView::id).findFirst();
     }
 
-    static List<FormOption> options(List<PersonView> people) {
+    public static List<FormOption> options(List<PersonView> people) {
         return people.stream()
                 .map(it -> new FormOption(it.username(), it.displayName()))
                 .toList();

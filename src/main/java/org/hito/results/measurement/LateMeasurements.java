@@ -1,9 +1,12 @@
 package org.hito.results.measurement;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.InitiativeWithdrawn;
+import org.hito.initiative.Initiatives;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.scheduling.OnTheHour;
 import org.hito.results.indicator.Indicator;
@@ -30,6 +33,7 @@ public class LateMeasurements {
     private final CommunityCalendar calendar;
     private final LateTable table;
     private final MeasurementSchedule schedule;
+    private final Initiatives initiatives;
 
     LateMeasurements(
             Indicators indicators,
@@ -37,13 +41,14 @@ public class LateMeasurements {
             Processes processes,
             CommunityCalendar calendar,
             LateTable table,
-            MeasurementSchedule schedule) {
+            MeasurementSchedule schedule, Initiatives initiatives) {
         this.indicators = indicators;
         this.measurements = measurements;
         this.processes = processes;
         this.calendar = calendar;
         this.table = table;
         this.schedule = schedule;
+        this.initiatives = initiatives;
     }
 
     /** Opens a task for each that is late and has none; a second node finds them asked. */
@@ -53,13 +58,32 @@ public class LateMeasurements {
         schedule.refreshAll();
         Map<UUID, Measurement> newest = measurements.newest();
         for (Indicator it : indicators.operating()) {
-            LocalDate due = it.due(day(it, newest.get(it.id())), calendar.dayOf(it.followedSince()));
-            if (calendar.past(due) && table.add(it.id(), due)) {
-                processes.start(
-                        PROCESS,
-                        it.id().toString(),
-                        Map.of("initiativeId", it.initiative().toString()));
+            askIfLate(it, due(it, newest.get(it.id())));
+        }
+    }
+
+    /** Brings the next date and the task in line with a corrected indicator or measurement. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void review(UUID id) {
+        schedule.refresh(id);
+        for (Indicator it : indicators.withIds(List.of(id))) {
+            LocalDate due = due(it, measurements.latest(List.of(id)).get(id));
+            if (!table.asksFor(id, due)) {
+                overtaken(id);
             }
+            if (initiatives.get(it.initiative()).status() == InitiativeStatus.OPERATING) {
+                askIfLate(it, due);
+            }
+        }
+    }
+
+    private LocalDate due(Indicator it, @Nullable Measurement newest) {
+        return it.due(day(it, newest), calendar.dayOf(it.followedSince()));
+    }
+
+    private void askIfLate(Indicator it, LocalDate due) {
+        if (calendar.past(due) && table.add(it.id(), due)) {
+            processes.start(PROCESS, it.id().toString(), Map.of("initiativeId", it.initiative().toString()));
         }
     }
 
@@ -73,8 +97,8 @@ public class LateMeasurements {
         table.remove(indicator);
     }
 
-    /** It was measured without the task, which has nothing left to ask. */
-    void overtaken(UUID indicator) {
+    /** Ends the open task, because the indicator was measured without it or is annulled. */
+    public void overtaken(UUID indicator) {
         if (table.remove(indicator)) {
             processes.tell(MEASURED, PROCESS, indicator.toString(), Map.of());
         }

@@ -24,6 +24,14 @@ public class LateTable {
                 .single();
     }
 
+    /** Whether an open task asks for the measurement that was expected on this day. */
+    boolean asksFor(UUID indicator, LocalDate due) {
+        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM results_late_measurement WHERE indicator = ? AND due = ?)")
+                .params(indicator, due)
+                .query(Boolean.class)
+                .single();
+    }
+
     List<UUID> of(UUID initiative) {
         return jdbc.sql(
                         """

@@ -1,8 +1,12 @@
 package org.hito.results.measurement;
 
+import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.UUID;
 import org.hito.platform.Doubts;
 import org.hito.results.indicator.Indicator;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Raises a doubt about a measurement that is outside the {@link UsualRange} of its series. */
@@ -18,15 +22,15 @@ class MeasurementDoubts {
     }
 
     /** Call it before the measurement is stored. A value that it corrects or replaces is no evidence of what is usual. */
-    void check(Indicator indicator, Measurement entered) {
+    void check(Indicator indicator, @Nullable UUID replaced, LocalDate day, BigDecimal value) {
         List<Measurement> others = measurements.of(indicator.id()).stream()
-                .filter(it -> !it.id().equals(entered.corrects()) && !it.on().equals(entered.on()))
+                .filter(it -> !it.id().equals(replaced) && !it.on().equals(day))
                 .toList();
         UsualRange usual = UsualRange.of(indicator, others, UsualRange.targets(indicator));
-        if (usual.exceedsPercentage(entered.value())) {
-            doubts.raise("PERCENTAGE_ABOVE_100", entered.value(), indicator.name());
-        } else if (usual.excludes(entered.value())) {
-            doubts.raise("UNUSUAL_MEASUREMENT", entered.value(), indicator.name(), indicator.unit());
+        if (usual.exceedsPercentage(value)) {
+            doubts.raise("PERCENTAGE_ABOVE_100", value, indicator.name());
+        } else if (usual.excludes(value)) {
+            doubts.raise("UNUSUAL_MEASUREMENT", value, indicator.name(), indicator.unit());
         }
     }
 }

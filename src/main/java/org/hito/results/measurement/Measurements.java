@@ -5,6 +5,7 @@ import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.platform.Rows;
@@ -88,6 +89,14 @@ public class Measurements {
                 .list()
                 .stream()
                 .collect(Collectors.toMap(Measurement::indicator, it -> it));
+    }
+
+    /** Empty if the measurement is annulled. */
+    Optional<UUID> indicatorOf(UUID measurement) {
+        return jdbc.sql("SELECT indicator FROM results_measurement WHERE id = ?")
+                .param(measurement)
+                .query(UUID.class)
+                .optional();
     }
 
     /** The newest of each indicator, by its id. */

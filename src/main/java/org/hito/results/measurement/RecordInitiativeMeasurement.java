@@ -1,6 +1,5 @@
 package org.hito.results.measurement;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,19 +71,27 @@ public class RecordInitiativeMeasurement implements FormCommand<Initiative, Meas
 
     @Override
     public TaskForms.Handed adjust(TaskForms.Handed form, Initiative initiative) {
-        List<FormOption> options = new ArrayList<>();
-        Map<String, String> units = new LinkedHashMap<>();
-        for (Indicator indicator : indicators.all(initiative.id())) {
-            options.add(new FormOption(indicator.id().toString(), indicator.name() + " · " + indicator.unit()));
-            units.put(indicator.id().toString(), indicator.unit());
-        }
-        FormSchema schema = form.schema().withChoice(INDICATOR, options).withUnits("value", INDICATOR, units);
+        List<Indicator> all = indicators.all(initiative.id());
+        FormSchema schema = withUnits(form.schema().withChoice(INDICATOR, options(all)), all);
         return form.offering(
-                options.isEmpty()
+                all.isEmpty()
                         ? schema.helping(
                                 INDICATOR,
                                 messages.getMessage("quick.measurement.none", null, LocaleContextHolder.getLocale()))
                         : schema);
+    }
+
+    static List<FormOption> options(List<Indicator> all) {
+        return all.stream()
+                .map(it -> new FormOption(it.id().toString(), it.name() + " · " + it.unit()))
+                .toList();
+    }
+
+    /** The value has the unit of the chosen indicator. */
+    static FormSchema withUnits(FormSchema schema, List<Indicator> all) {
+        Map<String, String> units = new LinkedHashMap<>();
+        all.forEach(it -> units.put(it.id().toString(), it.unit()));
+        return schema.withUnits("value", INDICATOR, units);
     }
 
     @Override

@@ -140,7 +140,7 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
 
     private Measurement keep(Indicator indicator, RecordMeasurementForm form, Map<String, String> evidence) {
         Measurement made = createAndLog(indicator, form, evidence);
-        doubts.check(indicator, made);
+        doubts.check(indicator, made.corrects(), made.on(), made.value());
         measurements.addAll(indicator.id(), List.of(made));
         return made;
     }

@@ -6,7 +6,9 @@ import static org.hito.audit.Comparison.UNTOLD;
 import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import org.hito.audit.Amendable;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
@@ -21,6 +23,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.hito.results.indicator.Indicators;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Declares indicators with their baselines, targets and measurements. */
@@ -31,6 +34,7 @@ class ResultRecords implements RecordDeclaration {
     private static final String ID = "id";
 
     private static final String ALL_TARGETS = "allTargets";
+    private static final String PROPOSED_TARGETS = "proposedTargets";
     private static final String ASKED_AT = "askedAt";
     private static final String SOURCE = "source";
     private static final String ADOPTED = "results.baseline-change-adopted";
@@ -84,6 +88,9 @@ class ResultRecords implements RecordDeclaration {
                         "results.starting-point-frozen",
                         "results.targets-added")
                 .with(indicatorEvents(), measurementEvents())
+                .amendable(INDICATOR, "results.indicator-corrected", "results.indicator-annulled")
+                .amendable(new Amendable(
+                        MEASUREMENT, "results_measurement", "results.measurement-amended", "results.measurement-annulled"))
                 .processes(READERS, "indicator-measurement")
                 .ownedBy("initiative")
                 .referencesOrganisation("results_firm_value.organisation")
@@ -151,14 +158,15 @@ class ResultRecords implements RecordDeclaration {
                                 INDICATOR,
                                 Set.of("results.baseline-change-asked"),
                                 List.of(ID, "item"),
-                                List.of(ALL_TARGETS, ASKED_AT),
+                                List.of(PROPOSED_TARGETS, ASKED_AT),
                                 Match.COPY,
                                 of(
                                         """
-                                        SELECT i.id, i.id AS about, i.initiative, c.item, c.targets AS "allTargets:json", c.asked_at AS "askedAt"
+                                        SELECT i.id, i.id AS about, i.initiative, c.item, c.targets AS "proposedTargets:json", c.asked_at AS "askedAt"
                                         FROM results_indicator i JOIN results_baseline_change c ON c.indicator = i.id
-                                        """))
-                        .since(ALL_TARGETS, ASKED_AT),
+                                        """),
+                                new Proposal())
+                        .since(PROPOSED_TARGETS, ASKED_AT),
                 // a council that decides again leaves another entry
                 new Comparison(
                         INDICATOR,
@@ -258,6 +266,20 @@ class ResultRecords implements RecordDeclaration {
                                         FROM results_measurement m JOIN results_indicator i ON i.id = m.indicator
                                         """))
                         .since("documents"));
+    }
+
+    /** The targets of a proposal have a field of their own, so that a correction of the indicator's targets leaves them alone. */
+    private static final class Proposal implements Reading {
+
+        @Override
+        public @Nullable Object of(String event, @Nullable Object value) {
+            return value;
+        }
+
+        @Override
+        public String called(String field, String event, Map<String, @Nullable Object> data) {
+            return field.equals(PROPOSED_TARGETS) ? ALL_TARGETS : field;
+        }
     }
 
     private Rows of(String query) {

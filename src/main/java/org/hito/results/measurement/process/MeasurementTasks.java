@@ -4,9 +4,9 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.platform.CommunityCalendar;
+import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.measurement.LateMeasurements;
 import org.hito.results.measurement.LateTable;
@@ -47,8 +47,7 @@ class MeasurementTasks implements TaskScopes, TaskSubjects {
 
     @Override
     public Map<String, String> subjects(Collection<String> businessKeys) {
-        return businessKeys.stream().distinct().collect(Collectors.toMap(Function.identity(), it -> indicators
-                .ofTask(UUID.fromString(it))
-                .name()));
+        return indicators.withIds(businessKeys.stream().map(UUID::fromString).toList()).stream()
+                .collect(Collectors.toMap(it -> it.id().toString(), Indicator::name));
     }
 }

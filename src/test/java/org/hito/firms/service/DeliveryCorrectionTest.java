@@ -1,0 +1,115 @@
+package org.hito.firms.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import org.hito.creation.phase.CreationScene;
+import org.hito.finance.MoneyScene;
+import org.hito.finance.receivable.Payment;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+
+/** The rules for correcting services and their deliveries. */
+@HitoTest
+class DeliveryCorrectionTest {
+
+    private static final String DELIVERY = "delivery";
+
+    @Autowired
+    ApplicationContext beans;
+
+    private MoneyScene scene;
+    private String firm;
+
+    @BeforeEach
+    void addFirm() {
+        scene = new MoneyScene(beans);
+        firm = scene.firm("Telares");
+    }
+
+    @AfterEach
+    void raisesNoAlarm() {
+        assertThat(scene.differences()).isEmpty();
+    }
+
+    @Test
+    void theFreeServiceRuleAppliesToCorrectedValuesAndForgetsAnAnnulledDelivery() {
+        String service = ServiceSample.register(scene, "Curso", "FREE");
+        String other = scene.firm("Hilos");
+        String first = deliver(service, firm, scene.today);
+        String second = deliver(service, other, scene.today);
+        String old = deliver(service, firm, scene.today.minusMonths(30));
+
+        assertThat(scene.correct(409, DELIVERY, second, "firm", firm).toString()).contains("service-already-given");
+        scene.correct(409, DELIVERY, old, "day", scene.today.minusMonths(3));
+        scene.correct(200, DELIVERY, first, "day", scene.today.minusDays(1));
+        scene.annul(200, DELIVERY, first);
+        scene.correct(200, DELIVERY, second, "firm", firm);
+
+        deliver(service, other, scene.today);
+    }
+
+    @Test
+    void aFreeDeliveryCannotMoveToAFirmThatIsNotAdmitted() {
+        String delivery = deliver(ServiceSample.register(scene, "Curso", "FREE"), firm, scene.today);
+
+        scene.correct(409, DELIVERY, delivery, "firm", scene.organisation("FIRM").path("id").asString());
+    }
+
+    @Test
+    void paymentsAreAnnulledFirst() {
+        String delivery = deliver(ServiceSample.register(scene, "Curso", "CHARGED"), firm, scene.today);
+        String payment = pay(delivery);
+
+        assertThat(scene.annul(409, DELIVERY, delivery).at("/records/0/id").asString()).isEqualTo(payment);
+        scene.correct(409, DELIVERY, delivery, "firm", scene.firm("Hilos"));
+        scene.correct(200, DELIVERY, delivery, "notes", "Dos visitas");
+        assertThat(scene.page("/charges/" + delivery)).contains("/records/delivery/" + delivery);
+
+        scene.annul(200, Payment.TYPE, payment);
+        scene.correct(200, DELIVERY, delivery, "day", scene.today.minusDays(1));
+        assertThat(scene.differences()).isEmpty();
+        scene.annul(200, DELIVERY, delivery);
+        assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/annulled")).contains("Curso");
+        scene.page("/initiatives/" + scene.stage.initiative() + "/history");
+    }
+
+    @Test
+    void aDeliveryKeepsItsPriceAndPreventsTheAnnulmentOfItsService() {
+        String service = ServiceSample.register(scene, "Curso", "CHARGED");
+        String delivery = deliver(service, firm, scene.today);
+
+        scene.correct(200, "service", service, "price", 700_000);
+
+        assertThat(scene.get("/api/charges/" + delivery).path("amount").asInt()).isEqualTo(500_000);
+        assertThat(scene.annul(409, "service", service).at("/records/0/id").asString()).isEqualTo(delivery);
+    }
+
+    @Test
+    void onlyTheDirectorAnnulsAChargeOfAClosedYear() {
+        LocalDate lastYear = scene.today.minusYears(1);
+        String delivery = deliver(ServiceSample.register(scene, "Curso", "CHARGED"), firm, lastYear);
+        scene.post(201, scene.path() + "/closed-years", Map.of("year", lastYear.getYear()));
+
+        String annul = "POST /api/records/delivery/" + delivery + "/annul";
+        scene.api.call(409, scene.member("PROFESSIONAL"), annul, Map.of("grounds", MoneyScene.GROUNDS));
+        scene.annul(200, DELIVERY, delivery);
+    }
+
+    private String deliver(String service, String to, LocalDate day) {
+        return DeliverySample.deliver(scene, 201, service, to, day);
+    }
+
+    private String pay(String delivery) {
+        String receipt = beans.getBean(CreationScene.class).upload(scene.stage);
+        Map<String, Object> data = Map.of("day", scene.today, "amount", 100_000, "evidence", List.of(receipt));
+        scene.submit(200, "/api/charges/" + delivery + "/payments", data);
+        return scene.get("/api/charges/" + delivery).at("/payments/0/id").asString();
+    }
+}
