@@ -96,7 +96,7 @@ class EveryRecordTypeTest {
         MoneyScene scene = new MoneyScene(beans);
         UUID user = sample.user(scene);
         UUID auditor = community.person("auditor", "AUDITOR");
-        UUID stranger = creation.registered().director();
+        UUID stranger = sample.stranger(scene);
         RecordSample.Mistake mistake = sample.prepare(scene);
         Map<String, String> before = figures(scene, sample, mistake, auditor);
 

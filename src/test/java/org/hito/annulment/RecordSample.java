@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ public interface RecordSample {
         return List.of();
     }
 
-    /** What the director of another initiative gets for an annulment. It is 403 if that person may read the record. */
+    /** What the {@link #stranger} gets for an annulment. It is 403 if that person may read the record. */
     default int strangerStatus() {
         return 404;
     }
@@ -46,5 +47,10 @@ public interface RecordSample {
     /** Who corrects and annuls the record. */
     default UUID user(MoneyScene scene) {
         return scene.stage.director();
+    }
+
+    /** Somebody who may not annul the record. */
+    default UUID stranger(MoneyScene scene) {
+        return scene.bean(CreationScene.class).registered().director();
     }
 }

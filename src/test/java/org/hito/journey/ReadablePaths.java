@@ -29,6 +29,15 @@ public final class ReadablePaths {
 
     private static final Pattern ID = Pattern.compile("[0-9a-f]{8}-[0-9a-f-]{27}|\\d+");
 
+    /** Types below {@code /records}, each with the first segment of its own pages. */
+    private static final Map<String, String> RECORD_TYPES = new TreeMap<>(Map.of(
+            "contribution", "contributions",
+            "initiative", "initiatives",
+            "letter", "letters",
+            "movement", "movements",
+            "need", "needs",
+            "organisation", "actors"));
+
     private final Map<String, List<String>> idsByKind = new HashMap<>();
     private final Map<String, JsonNode> processes = new HashMap<>();
     private final RequestMappingHandlerMapping mappings;
@@ -88,10 +97,11 @@ public final class ReadablePaths {
         if (pattern.contains("{scheme}")) {
             return filled(pattern.replace("{scheme}", "fondo-regional").replace("{item}", "plan"));
         }
-        if (pattern.startsWith("/records/")) {
-            return Stream.of("movement", "contribution")
-                    .flatMap(type -> things(type + "s").stream()
-                            .map(id -> pattern.replace("{type}", type).replace("{id}", id)))
+        if (pattern.contains("/records/{type}")) {
+            return RECORD_TYPES.entrySet().stream()
+                    .flatMap(type -> things(type.getValue()).stream()
+                            .map(id -> pattern.replace("{type}", type.getKey()).replace("{id}", id)))
+                    .distinct()
                     .toList();
         }
         if (pattern.contains("/diagram/{process}")) {
