@@ -115,7 +115,7 @@ class EveryRecordTypeTest {
         assertThat(read(user, path)).contains(GROUNDS).doesNotContain(path + "/annul");
         assertThat(read(auditor, "/api" + path)).contains(GROUNDS);
         UUID chair = creation.chair(scene.stage);
-        if (!chair.equals(user)) {
+        if (sample.strangerStatus() == 404) {
             assertThat(mvc.perform(get("/api" + path).with(as.person(chair))).andReturn().getResponse().getContentAsString())
                     .doesNotContain(GROUNDS);
         }
