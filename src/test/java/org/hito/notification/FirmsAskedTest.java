@@ -321,7 +321,7 @@ class FirmsAskedTest {
         String annul = "/api/records/event/" + event + "/annul";
 
         send(409, post(annul), "{\"grounds\":\"Repetido\"}");
-        send(200, post("/api/encounters/" + event + "/call-off"), "{\"data\":{\"grounds\":\"Repetido\"}}");
+        send(200, post("/api/encounters/" + event + "/call-off"), "{\"data\":{\"grounds\":\"Se convocó dos veces\"}}");
         rounds.round();
         send(200, post(annul), "{\"grounds\":\"Repetido\"}");
 
