@@ -77,6 +77,14 @@ public class RecordDetails {
     private List<EntryReading.Line> lines(HistoryEntry entry) {
         List<EntryReading.Line> lines = reading.lines(entry).stream().filter(it -> !it.technical()).toList();
         boolean corrected = lines.stream().anyMatch(it -> it.before() != null);
-        return lines.stream().filter(it -> !corrected || it.before() != null || it.key().equals("grounds")).toList();
+        return lines.stream()
+                .filter(it -> !corrected || it.before() != null || it.key().equals("grounds"))
+                .filter(it -> !repeatsTitle(it, lines))
+                .toList();
+    }
+
+    private static boolean repeatsTitle(EntryReading.Line line, List<EntryReading.Line> lines) {
+        return line.key().equals(Annulments.TITLE)
+                && lines.stream().anyMatch(it -> !it.key().equals(line.key()) && it.after().equals(line.after()));
     }
 }

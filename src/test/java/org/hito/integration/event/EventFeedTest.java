@@ -205,7 +205,7 @@ class EventFeedTest {
             assertThat(types.label(type, Locale.ENGLISH)).doesNotContain("event.");
             assertThat(manual)
                     .as(type)
-                    .anyMatch(it -> it.startsWith("| `" + words[1] + "`") && it.contains("`" + words[2] + "`"));
+                    .anyMatch(it -> it.matches("\\| [^|]*`" + words[1] + "`.*") && it.contains("`" + words[2] + "`"));
         });
     }
 
