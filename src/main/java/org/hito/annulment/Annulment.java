@@ -11,4 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param title of a record whose row was deleted, or null
  * @param replacedBy the record that corrects it, or null
  */
-public record Annulment(String type, UUID id, @Nullable UUID initiative, @Nullable String title, String grounds, @Nullable UUID replacedBy, UUID person, Instant at) {}
+public record Annulment(
+        String type,
+        UUID id,
+        @Nullable UUID initiative,
+        @Nullable String title,
+        String grounds,
+        @Nullable UUID replacedBy,
+        UUID person,
+        Instant at) {}

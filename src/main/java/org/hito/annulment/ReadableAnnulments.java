@@ -18,6 +18,7 @@ class ReadableAnnulments implements AnnulledRecords {
 
     @Override
     public boolean isReadable(UUID id) {
-        return annulments.types(id).stream().anyMatch(type -> records.find(type, id).isPresent());
+        return annulments.types(id).stream()
+                .anyMatch(type -> records.find(type, id).isPresent());
     }
 }

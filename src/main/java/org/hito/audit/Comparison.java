@@ -88,7 +88,8 @@ public record Comparison(
     public Comparison since(String... fields) {
         Set<String> all = new HashSet<>(later);
         all.addAll(List.of(fields));
-        return new Comparison(name, events, ids, this.fields, match, rows, reading, Set.copyOf(all), entered, repeated, amended);
+        return new Comparison(
+                name, events, ids, this.fields, match, rows, reading, Set.copyOf(all), entered, repeated, amended);
     }
 
     /** Reports a row without any entry, even if all its fields are marked with {@link #since}. */
@@ -105,7 +106,8 @@ public record Comparison(
     public Comparison amendedBy(Amended amendments) {
         Set<String> all = new HashSet<>(events);
         amendments.types().forEach(it -> all.addAll(List.of(it.corrected(), it.annulled())));
-        return new Comparison(name, Set.copyOf(all), ids, fields, match, rows, reading, later, entered, repeated, amendments);
+        return new Comparison(
+                name, Set.copyOf(all), ids, fields, match, rows, reading, later, entered, repeated, amendments);
     }
 
     /** The page that reports a deleted row, or null if the page was the row's own. */

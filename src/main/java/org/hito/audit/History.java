@@ -235,7 +235,8 @@ public class History {
 
     /** The entries that record edits of one record, the newest first. */
     public List<HistoryEntry> of(ChangeLog log, int limit) {
-        return jdbc.sql(SELECT + " AND e.event = ANY (:events) AND v.data LIKE ALL (:values) ORDER BY e.seq DESC LIMIT :limit")
+        return jdbc.sql(SELECT
+                        + " AND e.event = ANY (:events) AND v.data LIKE ALL (:values) ORDER BY e.seq DESC LIMIT :limit")
                 .param("stream", log.stream().name())
                 .param("events", log.events().toArray(String[]::new))
                 .param("values", log.values().stream().map(it -> "%" + it + "%").toArray(String[]::new))

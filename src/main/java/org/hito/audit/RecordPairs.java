@@ -147,7 +147,8 @@ final class RecordPairs {
     /** A part that is identified by its own id names its record in a field that is called like the record's type. */
     private static boolean isPartOf(Pair pair, Amendment amendment) {
         return pair.told.stream()
-                .anyMatch(it -> amendment.record().equals(it.value(amendment.type().name()).read));
+                .anyMatch(it ->
+                        amendment.record().equals(it.value(amendment.type().name()).read));
     }
 
     /** Entries without an id are told apart by their values. Older ones may lack some, so the fullest match wins. */
@@ -197,7 +198,9 @@ final class RecordPairs {
 
     private boolean had(Side side, String field, Amendment amendment) {
         Object before = amendment.before(field);
-        return !known(field, side) || Comparison.UNTOLD.equals(before) || side.value(field).isSame(Value.kept(before));
+        return !known(field, side)
+                || Comparison.UNTOLD.equals(before)
+                || side.value(field).isSame(Value.kept(before));
     }
 
     /** Null where the entry says nothing of the field. */

@@ -100,7 +100,8 @@ final class InputValues {
             Method accessor = component.getAccessor();
             ReflectionUtils.makeAccessible(accessor);
             Object value = ReflectionUtils.invokeMethod(accessor, record);
-            boolean exempt = HandlerParameters.isVerbatim(component) || accessor.isAnnotationPresent(JsonAnySetter.class);
+            boolean exempt =
+                    HandlerParameters.isVerbatim(component) || accessor.isAnnotationPresent(JsonAnySetter.class);
             String field = path.isEmpty() ? component.getName() : path + "." + component.getName();
             values.add(value);
             copies.add(value == null || exempt ? value : copy(field, value));

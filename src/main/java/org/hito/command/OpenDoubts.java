@@ -66,7 +66,8 @@ public final class OpenDoubts extends RuntimeException {
 
         @ExceptionHandler
         ModelAndView show(OpenDoubts open) {
-            return new ModelAndView(Confirmation.VIEW, Map.of(Confirmation.ATTRIBUTE, open.question, "doubts", texts()));
+            return new ModelAndView(
+                    Confirmation.VIEW, Map.of(Confirmation.ATTRIBUTE, open.question, "doubts", texts()));
         }
     }
 }

@@ -127,7 +127,8 @@ class HistorySight {
             ProjectAccess projects,
             People people,
             SubmittedFiles files,
-            RecordTypes types, Documents documents) {
+            RecordTypes types,
+            Documents documents) {
         this.history = history;
         this.access = access;
         this.rounds = rounds;

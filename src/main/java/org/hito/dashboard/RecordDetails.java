@@ -35,7 +35,15 @@ public class RecordDetails {
     private final People people;
     private final Annulments annulments;
 
-    RecordDetails(AnyRecords records, CorrectRecord correction, History history, InitiativeHistory sentences, EntryReading reading, TeamAccess team, People people, Annulments annulments) {
+    RecordDetails(
+            AnyRecords records,
+            CorrectRecord correction,
+            History history,
+            InitiativeHistory sentences,
+            EntryReading reading,
+            TeamAccess team,
+            People people,
+            Annulments annulments) {
         this.records = records;
         this.correction = correction;
         this.history = history;
@@ -49,7 +57,9 @@ public class RecordDetails {
     /** Throws {@link NotFound} for those outside the team, because the reason may be confidential. */
     public Optional<Annulment> annulment(AnyRecord record) {
         Optional<Annulment> found = annulments.find(record.type(), record.id());
-        if (found.map(Annulment::initiative).filter(it -> !team.readsConfidential(it)).isPresent()) {
+        if (found.map(Annulment::initiative)
+                .filter(it -> !team.readsConfidential(it))
+                .isPresent()) {
             throw new NotFound("problem.not-found");
         }
         return found;
@@ -57,7 +67,10 @@ public class RecordDetails {
 
     /** Empty if the record has no form. Not for an annulled record. */
     public List<FormValue> values(AnyRecord record) {
-        return correction.stored(record).map(it -> reading.values(it.schema(), it.initial())).orElse(List.of());
+        return correction
+                .stored(record)
+                .map(it -> reading.values(it.schema(), it.initial()))
+                .orElse(List.of());
     }
 
     /** The newest first. Only the team, auditors and those who may correct the record read them. */
@@ -66,16 +79,22 @@ public class RecordDetails {
                 .filter(log -> readsChanges(record, log))
                 .map(log -> history.of(log, MAX_CHANGES))
                 .orElse(List.of());
-        return sentences.told(entries).stream().map(it -> new Change(it, lines(it.entry()))).toList();
+        return sentences.told(entries).stream()
+                .map(it -> new Change(it, lines(it.entry())))
+                .toList();
     }
 
     private boolean readsChanges(AnyRecord record, ChangeLog log) {
-        return log.stream().initiative().map(team::readsConfidential).orElseGet(() ->
-                people.current().has(Role.AUDITOR) || records.permission(record).isGranted());
+        return log.stream()
+                .initiative()
+                .map(team::readsConfidential)
+                .orElseGet(() -> people.current().has(Role.AUDITOR)
+                        || records.permission(record).isGranted());
     }
 
     private List<EntryReading.Line> lines(HistoryEntry entry) {
-        List<EntryReading.Line> lines = reading.lines(entry).stream().filter(it -> !it.technical()).toList();
+        List<EntryReading.Line> lines =
+                reading.lines(entry).stream().filter(it -> !it.technical()).toList();
         boolean corrected = lines.stream().anyMatch(it -> it.before() != null);
         return lines.stream()
                 .filter(it -> !corrected || it.before() != null || it.key().equals("grounds"))
@@ -85,6 +104,8 @@ public class RecordDetails {
 
     private static boolean repeatsTitle(EntryReading.Line line, List<EntryReading.Line> lines) {
         return line.key().equals(Annulments.TITLE)
-                && lines.stream().anyMatch(it -> !it.key().equals(line.key()) && it.after().equals(line.after()));
+                && lines.stream()
+                        .anyMatch(
+                                it -> !it.key().equals(line.key()) && it.after().equals(line.after()));
     }
 }

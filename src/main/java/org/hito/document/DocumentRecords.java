@@ -75,16 +75,18 @@ class DocumentRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(RecordType.of("file", "document")
-                .readableBy(READERS)
-                .events("document.uploaded")
-                .address("/documents/{id}")
-                .titledBy("name")
-                .files(PageFiles.onPage("/initiatives/{id}/history/{number}", IN_ENTRY + "'initiative:' || :id"))
-                .files(PageFiles.onPage("/audit/streams/{stream}/{number}", IN_ENTRY + ":stream")
-                        .ofInitiative(INITIATIVE_OF_STREAM))
-                .files(PageFiles.places(UPLOADS))
-                .comparedBy(this::comparisons),
+        return List.of(
+                RecordType.of("file", "document")
+                        .readableBy(READERS)
+                        .events("document.uploaded")
+                        .address("/documents/{id}")
+                        .titledBy("name")
+                        .files(PageFiles.onPage(
+                                "/initiatives/{id}/history/{number}", IN_ENTRY + "'initiative:' || :id"))
+                        .files(PageFiles.onPage("/audit/streams/{stream}/{number}", IN_ENTRY + ":stream")
+                                .ofInitiative(INITIATIVE_OF_STREAM))
+                        .files(PageFiles.places(UPLOADS))
+                        .comparedBy(this::comparisons),
                 withdrawals());
     }
 

@@ -29,7 +29,13 @@ public class DocumentWithdrawal implements Annullable<DocumentView> {
     private final InitiativeLocks locks;
     private final CurrentActor currentActor;
 
-    DocumentWithdrawal(ReadDocument read, Annulments annulments, Initiatives initiatives, InitiativeAccess access, InitiativeLocks locks, CurrentActor currentActor) {
+    DocumentWithdrawal(
+            ReadDocument read,
+            Annulments annulments,
+            Initiatives initiatives,
+            InitiativeAccess access,
+            InitiativeLocks locks,
+            CurrentActor currentActor) {
         this.read = read;
         this.annulments = annulments;
         this.initiatives = initiatives;

@@ -49,7 +49,8 @@ public class Documents {
         if (asked.isEmpty()) {
             return List.of();
         }
-        return jdbc.sql(SELECT + "WHERE initiative = ? AND id = ANY (?)")
+        return jdbc
+                .sql(SELECT + "WHERE initiative = ? AND id = ANY (?)")
                 .params(initiative, asked.toArray(UUID[]::new))
                 .query(VIEW)
                 .list()

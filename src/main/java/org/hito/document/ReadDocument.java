@@ -42,7 +42,10 @@ public class ReadDocument {
             ObjectProvider<ReadGrant> grants,
             SealedFiles sealed,
             JdbcClient jdbc,
-            TeamAccess team, ObjectProvider<FrozenFiles> frozen, People people, Clock clock) {
+            TeamAccess team,
+            ObjectProvider<FrozenFiles> frozen,
+            People people,
+            Clock clock) {
         this.documents = documents;
         this.access = access;
         this.rules = rules;

@@ -2,7 +2,16 @@
  * Stores uploaded evidence files and checks who may read them.
  */
 @ApplicationModule(
-        allowedDependencies = {"annulment", "audit", "audit :: *", "command", "identity", "identity :: *", "initiative", "platform"})
+        allowedDependencies = {
+            "annulment",
+            "audit",
+            "audit :: *",
+            "command",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "platform"
+        })
 @Tables(
         owned = {"document", "withdrawn_documents"},
         published = "withdrawn_documents")

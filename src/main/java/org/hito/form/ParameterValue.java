@@ -23,7 +23,8 @@ final class ParameterValue {
         if (!shown) {
             return Optional.empty();
         }
-        List<String> entered = sent.stream().filter(value -> !UnseenCharacters.isBlank(value)).toList();
+        List<String> entered =
+                sent.stream().filter(value -> !UnseenCharacters.isBlank(value)).toList();
         return Optional.of(
                 switch (field.type()) {
                     case CHECKBOX -> tick(entered);

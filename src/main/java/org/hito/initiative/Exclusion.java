@@ -9,7 +9,8 @@ public enum Exclusion {
 
     /** The SQL condition that a row belongs in lists. It also holds if the row's initiative is null. */
     public static String listed(String initiative) {
-        return "(%s IN (SELECT id FROM initiative_view WHERE exclusion = 'ANNULLED')) IS NOT TRUE".formatted(initiative);
+        return "(%s IN (SELECT id FROM initiative_view WHERE exclusion = 'ANNULLED')) IS NOT TRUE"
+                .formatted(initiative);
     }
 
     /** The SQL condition that a row belongs in reports. It also holds if the row's initiative is null. */

@@ -81,7 +81,9 @@ public class InitiativeList {
             @Nullable InitiativeStatus status,
             @Nullable Phase phase,
             @Nullable String text,
-            boolean late, boolean mine, Selection selection) {
+            boolean late,
+            boolean mine,
+            Selection selection) {
 
         public static final Filter ALL = new Filter(null, null, null, false, false);
 

@@ -45,7 +45,8 @@ record ListedRow(InitiativeList.Row row, String sortName, @Nullable UUID standIn
                         row.getObject("director", UUID.class),
                         null,
                         row.getBoolean("demo"),
-                        StoredWord.known(Exclusion.class, row.getString("exclusion")).orElse(null),
+                        StoredWord.known(Exclusion.class, row.getString("exclusion"))
+                                .orElse(null),
                         row.getTimestamp("registered_at").toInstant(),
                         row.getObject("held_until", LocalDate.class),
                         row.getBoolean("whole") && !spoiled,

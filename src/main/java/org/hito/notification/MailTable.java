@@ -184,9 +184,10 @@ class MailTable {
                 .param(contact)
                 .query(ROW)
                 .list();
-        unsent.stream()
-                .filter(it -> text.test(it.plain()))
-                .forEach(it -> jdbc.sql("DELETE FROM notification_mail WHERE id = ? AND state <> 'SENT'").param(it.id()).update());
+        unsent.stream().filter(it -> text.test(it.plain())).forEach(it -> jdbc.sql(
+                        "DELETE FROM notification_mail WHERE id = ? AND state <> 'SENT'")
+                .param(it.id())
+                .update());
     }
 
     void deleteUnsentAccountMails(UUID person) {

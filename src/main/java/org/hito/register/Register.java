@@ -62,7 +62,8 @@ public final class Register implements Correctable<StoredRow> {
     private String page;
     private @Nullable String list;
     private @Nullable Predicate<StoredRow> readers;
-    private Function<StoredRow, Permission> writers = row -> Permission.granted().unless(true, () -> new NotAllowed("problem.record-not-correctable"));
+    private Function<StoredRow, Permission> writers =
+            row -> Permission.granted().unless(true, () -> new NotAllowed("problem.record-not-correctable"));
     private Function<StoredRow, Permission> correctors = row -> Permission.granted();
     private @Nullable String formId;
     private Function<StoredRow, FormPrefill> prefill = row -> FormPrefill.NONE;
@@ -261,7 +262,9 @@ public final class Register implements Correctable<StoredRow> {
 
     @Override
     public Permission permission(StoredRow row) {
-        return row.annulled() ? Permission.granted().unless(true, () -> StateMoved.slip("problem.record-annulled")) : writers.apply(row);
+        return row.annulled()
+                ? Permission.granted().unless(true, () -> StateMoved.slip("problem.record-annulled"))
+                : writers.apply(row);
     }
 
     @Override
@@ -281,7 +284,13 @@ public final class Register implements Correctable<StoredRow> {
 
     @Override
     public TaskForms.Handed form(StoredRow row) {
-        StoredRow shown = new StoredRow(row.id(), row.owner(), row.title(), row.page(), row.list(), row.columns().deepCopy());
+        StoredRow shown = new StoredRow(
+                row.id(),
+                row.owner(),
+                row.title(),
+                row.page(),
+                row.list(),
+                row.columns().deepCopy());
         beforeShow.accept(row, shown.columns());
         TaskForms.Handed form = changes.get().form(Objects.requireNonNull(formId), fields, prefill.apply(row), shown);
         return form.offering(adjustment.apply(row, form.schema()));
@@ -292,7 +301,8 @@ public final class Register implements Correctable<StoredRow> {
         ObjectNode sent = input.raw().deepCopy();
         TaskForms.Handed form = input.form();
         for (var choice : openChoices.entrySet()) {
-            Optional<FormOption> named = sent.path(choice.getKey()).asStringOpt().flatMap(choice.getValue());
+            Optional<FormOption> named =
+                    sent.path(choice.getKey()).asStringOpt().flatMap(choice.getValue());
             if (named.isPresent()) {
                 sent.put(choice.getKey(), named.get().value());
                 form = form.choosing(choice.getKey(), named.get());

@@ -49,7 +49,17 @@ class RowChanges {
     private final TaskForms forms;
     private final Trail trail;
 
-    RowChanges(RowStore store, RowRemoval removal, Amendments amendments, Annulments annulments, RecordAccess access, RecordLookup lookup, TeamAccess team, People people, TaskForms forms, Trail trail) {
+    RowChanges(
+            RowStore store,
+            RowRemoval removal,
+            Amendments amendments,
+            Annulments annulments,
+            RecordAccess access,
+            RecordLookup lookup,
+            TeamAccess team,
+            People people,
+            TaskForms forms,
+            Trail trail) {
         this.store = store;
         this.removal = removal;
         this.amendments = amendments;
@@ -92,7 +102,13 @@ class RowChanges {
     private static StoredRow annulled(Annulment it) {
         String page = "/records/" + it.type() + "/" + it.id();
         String list = it.initiative() == null ? "/" : "/initiatives/" + it.initiative() + "/annulled";
-        return new StoredRow(it.id(), it.initiative(), String.valueOf(it.title()), page, list, JsonNodeFactory.instance.objectNode());
+        return new StoredRow(
+                it.id(),
+                it.initiative(),
+                String.valueOf(it.title()),
+                page,
+                list,
+                JsonNodeFactory.instance.objectNode());
     }
 
     void lock(String name, UUID id) {
@@ -101,21 +117,33 @@ class RowChanges {
 
     ChangeLog log(String name, StoredRow row) {
         Amendable records = amendments.get(name).records();
-        return ChangeLog.of(row.stream(), records.corrected(), records.annulled()).about(row.id());
+        return ChangeLog.of(row.stream(), records.corrected(), records.annulled())
+                .about(row.id());
     }
 
     TaskForms.Handed form(String id, RowForm fields, FormPrefill options, StoredRow row) {
         ObjectNode stored = fields.answers(row);
-        FormPrefill prefill = new FormPrefill(null, options.options(), options.currency(), options.hidden(), options.help());
+        FormPrefill prefill =
+                new FormPrefill(null, options.options(), options.currency(), options.hidden(), options.help());
         TaskForms.Handed blank = forms.blank(id, prefill, row.id());
         FormSchema schema = fields.restrict(
-                blank.schema(), stored, it -> Optional.ofNullable(lookup.titles(List.of(it)).get(it)));
-        stored.retain(FormField.flatten(schema.fields()).stream().map(FormField::key).toList());
+                blank.schema(),
+                stored,
+                it -> Optional.ofNullable(lookup.titles(List.of(it)).get(it)));
+        stored.retain(
+                FormField.flatten(schema.fields()).stream().map(FormField::key).toList());
         return new TaskForms.Handed(blank.form(), schema, stored, stored.deepCopy(), blank.topic(), Map.of());
     }
 
     /** @param evidence the SHA-256 of each file in the form */
-    void correct(String name, String described, StoredRow row, ObjectNode columns, BiPredicate<StoredRow, ObjectNode> partsWriter, String grounds, Map<String, String> evidence) {
+    void correct(
+            String name,
+            String described,
+            StoredRow row,
+            ObjectNode columns,
+            BiPredicate<StoredRow, ObjectNode> partsWriter,
+            String grounds,
+            Map<String, String> evidence) {
         Amendments.Declared declared = amendments.get(name);
         String table = declared.records().table();
         Amendments.Snapshot before = amendments.snapshot(declared, row.stream(), row.id());
@@ -125,10 +153,14 @@ class RowChanges {
         }
         Amendments.Snapshot after = amendments.snapshot(declared, row.stream(), row.id());
         String title = title(store.find(table, described, row.id()).orElseThrow());
-        TrailEntry entry = amendments.correction(declared, row.stream(), row.id(), before, after)
+        TrailEntry entry = amendments
+                .correction(declared, row.stream(), row.id(), before, after)
                 .with("grounds", grounds)
                 .evidence(evidence);
-        trail.record(title.equals(title(row)) ? entry.with(Annulments.TITLE, title) : entry.changed(Annulments.TITLE, title(row), title));
+        trail.record(
+                title.equals(title(row))
+                        ? entry.with(Annulments.TITLE, title)
+                        : entry.changed(Annulments.TITLE, title(row), title));
     }
 
     void annul(String name, Set<String> parts, StoredRow row, String grounds) {

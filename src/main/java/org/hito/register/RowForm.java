@@ -31,7 +31,9 @@ final class RowForm {
         columnsByKey.forEach((key, column) -> {
             JsonNode value = row.columns().path(column);
             if (value.isNumber()) {
-                answers.put(key, new BigDecimal(value.decimalValue().stripTrailingZeros().toPlainString()));
+                answers.put(
+                        key,
+                        new BigDecimal(value.decimalValue().stripTrailingZeros().toPlainString()));
             } else if (value.isArray() || !value.asString("").isEmpty()) {
                 answers.set(key, value);
             }
@@ -48,7 +50,9 @@ final class RowForm {
                 return;
             }
             if (value != null && value.isString()) {
-                columns.put(column, value.asString().isBlank() ? null : value.asString().strip());
+                columns.put(
+                        column,
+                        value.asString().isBlank() ? null : value.asString().strip());
             } else {
                 columns.set(column, value);
             }
@@ -63,17 +67,22 @@ final class RowForm {
     FormSchema restrict(FormSchema form, ObjectNode stored, Function<UUID, Optional<String>> names) {
         FormSchema schema = form;
         for (FormField field : FormField.flatten(form.fields())) {
-            String value = stored.path(field.key()).isString() ? stored.path(field.key()).asString() : "";
+            String value = stored.path(field.key()).isString()
+                    ? stored.path(field.key()).asString()
+                    : "";
             boolean choice = field.type() == FieldType.SELECT || field.type() == FieldType.RADIO;
             if (!columnsByKey.containsKey(field.key())) {
                 schema = schema.without(field.path());
-            } else if (choice && !value.isEmpty() && field.options().stream().noneMatch(it -> it.value().equals(value))) {
+            } else if (choice
+                    && !value.isEmpty()
+                    && field.options().stream().noneMatch(it -> it.value().equals(value))) {
                 Optional<String> name = Ids.find(value).flatMap(names);
                 schema = name.isEmpty()
                         ? schema.without(field.path())
                         : schema.withChoice(
                                 field.path(),
-                                Stream.concat(field.options().stream(), Stream.of(new FormOption(value, name.get()))).toList());
+                                Stream.concat(field.options().stream(), Stream.of(new FormOption(value, name.get())))
+                                        .toList());
             }
         }
         return schema;

@@ -38,12 +38,7 @@ class RowRemoval {
     private final Amendments amendments;
     private final MessageSource messages;
 
-    RowRemoval(
-            JdbcClient jdbc,
-            RecordTypes types,
-            AnyRecords records,
-            Amendments amendments,
-            MessageSource messages) {
+    RowRemoval(JdbcClient jdbc, RecordTypes types, AnyRecords records, Amendments amendments, MessageSource messages) {
         this.jdbc = jdbc;
         this.types = types;
         this.records = records;
@@ -56,20 +51,29 @@ class RowRemoval {
         List<Selection> own = new ArrayList<>();
         List<Selection> others = new ArrayList<>();
         collect(new Selection(table, "id = :id"), parts, own, others);
-        types.all(Aspect.Reference.class).forEach(it -> others.add(new Selection(it.table(), it.column() + " = :id AND " + it.condition())));
-        List<Dependent> dependents = others.stream().flatMap(it -> dependents(it, row).stream()).distinct().toList();
+        types.all(Aspect.Reference.class)
+                .forEach(it -> others.add(new Selection(it.table(), it.column() + " = :id AND " + it.condition())));
+        List<Dependent> dependents = others.stream()
+                .flatMap(it -> dependents(it, row).stream())
+                .distinct()
+                .toList();
         if (!dependents.isEmpty()) {
             throw new DependentRecords("problem.record-in-use", dependents);
         }
-        own.forEach(it -> jdbc.sql("DELETE FROM %s WHERE %s".formatted(it.table, it.condition)).param("id", row.id()).update());
+        own.forEach(it -> jdbc.sql("DELETE FROM %s WHERE %s".formatted(it.table, it.condition))
+                .param("id", row.id())
+                .update());
     }
 
     /** Parts come before the rows that they refer to. */
     private void collect(Selection rows, Set<String> parts, List<Selection> own, List<Selection> others) {
-        Set<String> remaining = parts.stream().filter(it -> !it.equals(rows.table)).collect(Collectors.toSet());
+        Set<String> remaining =
+                parts.stream().filter(it -> !it.equals(rows.table)).collect(Collectors.toSet());
         for (ForeignKey key : keysTo(rows.table)) {
             Selection children = new Selection(
-                    key.child, "(%s) IN (SELECT %s FROM %s WHERE %s)".formatted(key.childColumns, key.parentColumns, rows.table, rows.condition));
+                    key.child,
+                    "(%s) IN (SELECT %s FROM %s WHERE %s)"
+                            .formatted(key.childColumns, key.parentColumns, rows.table, rows.condition));
             if (remaining.contains(key.child)) {
                 collect(children, remaining, own, others);
             } else if (!parts.contains(key.child)) {
@@ -110,14 +114,16 @@ class RowRemoval {
                 .flatMap(it -> records.find(it.records().name(), id));
         if (readable.isPresent()) {
             AnyRecord record = readable.get();
-            return new Dependent(record.type(), id, label("record-type." + record.type()) + ": " + record.title(), record.path());
+            return new Dependent(
+                    record.type(), id, label("record-type." + record.type()) + ": " + record.title(), record.path());
         }
         String kind = types.all().stream()
                 .filter(it -> it.all(Aspect.Table.class).contains(new Aspect.Table(table)))
                 .map(RecordType::name)
                 .findFirst()
                 .orElse("other");
-        return new Dependent(kind, row.id(), label("record-type." + kind, "audit.record." + kind, "record-type.other"), row.page());
+        return new Dependent(
+                kind, row.id(), label("record-type." + kind, "audit.record." + kind, "record-type.other"), row.page());
     }
 
     private String label(String... keys) {

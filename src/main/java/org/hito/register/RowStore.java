@@ -21,7 +21,9 @@ class RowStore {
 
     RowStore(JdbcClient jdbc, JsonMapper json) {
         this.jdbc = jdbc;
-        this.json = json.rebuild().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS).build();
+        this.json = json.rebuild()
+                .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                .build();
     }
 
     /** @param described SQL on the row {@code it} for its initiative, title, page and list */
@@ -39,7 +41,10 @@ class RowStore {
     }
 
     void lock(String table, UUID id) {
-        jdbc.sql("SELECT id FROM %s WHERE id = ? FOR UPDATE".formatted(table)).param(id).query(UUID.class).optional();
+        jdbc.sql("SELECT id FROM %s WHERE id = ? FOR UPDATE".formatted(table))
+                .param(id)
+                .query(UUID.class)
+                .optional();
     }
 
     void insert(String table, ObjectNode columns) {

@@ -116,7 +116,10 @@ class EveryRecordTypeTest {
         assertThat(read(auditor, "/api" + path)).contains(GROUNDS);
         UUID chair = creation.chair(scene.stage);
         if (sample.strangerStatus() == 404) {
-            assertThat(mvc.perform(get("/api" + path).with(as.person(chair))).andReturn().getResponse().getContentAsString())
+            assertThat(mvc.perform(get("/api" + path).with(as.person(chair)))
+                            .andReturn()
+                            .getResponse()
+                            .getContentAsString())
                     .doesNotContain(GROUNDS);
         }
         UnaryOperator<String> page = mistake.page();
@@ -127,24 +130,31 @@ class EveryRecordTypeTest {
     }
 
     @Test
-    void everyTypeThatCanBeAnnulledHasASampleAndItsTexts(@Autowired AnyRecords records, @Autowired MessageSource messages)
-            throws ClassNotFoundException {
+    void everyTypeThatCanBeAnnulledHasASampleAndItsTexts(
+            @Autowired AnyRecords records, @Autowired MessageSource messages) throws ClassNotFoundException {
         List<String> types = records.types().stream().map(Annullable::type).toList();
 
         assertThat(allSamples()).extracting(RecordSample::type).containsExactlyInAnyOrderElementsOf(types);
         assertThat(types).isNotEmpty().allSatisfy(it -> {
-            assertThat(messages.getMessage("record-type." + it, null, null, Locale.ENGLISH)).as(it).isNotBlank();
-            assertThat(messages.getMessage("annul.effect." + it, null, null, Locale.ENGLISH)).as(it).isNotBlank();
+            assertThat(messages.getMessage("record-type." + it, null, null, Locale.ENGLISH))
+                    .as(it)
+                    .isNotBlank();
+            assertThat(messages.getMessage("annul.effect." + it, null, null, Locale.ENGLISH))
+                    .as(it)
+                    .isNotBlank();
         });
     }
 
     @Test
     void everyOtherTypeSaysWhatToDoInstead(@Autowired RecordTypes declared) {
-        JsonNode listed = new Api(mvc, as).get(community.person("auditor", "AUDITOR"), "/api/record-types").path("items");
+        JsonNode listed = new Api(mvc, as)
+                .get(community.person("auditor", "AUDITOR"), "/api/record-types")
+                .path("items");
         List<String> names = listed.findValuesAsString("name");
 
         assertThat(declared.all())
-                .filteredOn(it -> it.first(Aspect.Table.class).isPresent() && it.first(Aspect.Amended.class).isEmpty())
+                .filteredOn(it -> it.first(Aspect.Table.class).isPresent()
+                        && it.first(Aspect.Amended.class).isEmpty())
                 .extracting(RecordType::name)
                 .as("types that need amendable(...), an Annullable bean or the text remedy.<name>")
                 .isNotEmpty()
@@ -158,19 +168,26 @@ class EveryRecordTypeTest {
         String answer = send(200, user, path, Map.of("data", mistake.correction(), "grounds", GROUNDS));
         String id = JsonPath.read(answer, "$.id");
         assertThat(read(user, "/records/" + type + "/" + id)).contains(mistake.right());
-        send(409, user, "/records/" + type + "/" + id + "/correct", Map.of("data", mistake.correction(), "grounds", GROUNDS));
+        send(
+                409,
+                user,
+                "/records/" + type + "/" + id + "/correct",
+                Map.of("data", mistake.correction(), "grounds", GROUNDS));
         assertThat(check.findAll()).isEmpty();
         return id;
     }
 
     /** The status, every live table, the search results and what the sample adds. */
-    private Map<String, String> figures(MoneyScene scene, RecordSample sample, RecordSample.Mistake mistake, UUID auditor) {
+    private Map<String, String> figures(
+            MoneyScene scene, RecordSample sample, RecordSample.Mistake mistake, UUID auditor) {
         Map<String, String> figures = new LinkedHashMap<>();
         Stream.concat(Stream.of(scene.path() + "/status"), sample.unchanged(scene).stream())
                 .forEach(it -> figures.put(it, read(scene.stage.director(), it)));
         tables.all().forEach(table -> figures.put(table.name(), read(auditor, "/api/tables/" + table.name() + ".csv")));
         for (String words : List.of(mistake.wrong(), mistake.right())) {
-            figures.put(words, Answer.of(mvc, 200, get("/api/search").param("q", words).with(as.person(auditor))));
+            figures.put(
+                    words,
+                    Answer.of(mvc, 200, get("/api/search").param("q", words).with(as.person(auditor))));
         }
         return figures;
     }
@@ -180,6 +197,10 @@ class EveryRecordTypeTest {
     }
 
     private String send(int status, UUID user, String path, Map<String, Object> body) {
-        return Answer.of(mvc, status, post("/api" + path).with(as.person(user)), JsonMapper.shared().writeValueAsString(body));
+        return Answer.of(
+                mvc,
+                status,
+                post("/api" + path).with(as.person(user)),
+                JsonMapper.shared().writeValueAsString(body));
     }
 }

@@ -43,7 +43,8 @@ class PlainRecordRulesTest {
     void onlyItsAuthorCorrectsACommentAndItBlocksItsSubject() {
         UUID author = scene.member("PROFESSIONAL");
         UUID colleague = scene.member("SECRETARY");
-        String todo = id(scene.submit(201, scene.path() + "/todos", Map.of("title", "Cotizar", "assignee", author, "due", scene.today)));
+        String todo = id(scene.submit(
+                201, scene.path() + "/todos", Map.of("title", "Cotizar", "assignee", author, "due", scene.today)));
         String comment = id(scene.api.call(201, author, "POST /api/comments/todos/" + todo, Map.of("text", "Hoy")));
         String path = "/records/comment/" + comment;
 
@@ -52,7 +53,11 @@ class PlainRecordRulesTest {
         assertThat(scene.page(path)).contains(path + "/annul").doesNotContain(path + "/correct");
         assertThat(scene.page("/todos/" + todo)).contains(path);
         assertThat(scene.api.page(colleague, "/todos/" + todo)).doesNotContain(path);
-        scene.api.call(200, author, "POST /api" + path + "/correct", Map.of("data", Map.of("text", "Mañana"), "grounds", "Errata"));
+        scene.api.call(
+                200,
+                author,
+                "POST /api" + path + "/correct",
+                Map.of("data", Map.of("text", "Mañana"), "grounds", "Errata"));
 
         assertThat(scene.annul(409, "todo", todo).toString()).contains(path);
         scene.annul(200, "comment", comment);
@@ -62,14 +67,36 @@ class PlainRecordRulesTest {
     @Test
     void annullingMeetingsRestoresTheRules() {
         List<String> firms = List.of(scene.firm("Telares"), scene.firm("Hilos"));
-        Map<String, Object> founded =
-                Map.of("name", "Red", "purpose", "Comprar", "foundedOn", scene.today.minusDays(9), "firms", firms, "rules", "Un voto");
+        Map<String, Object> founded = Map.of(
+                "name",
+                "Red",
+                "purpose",
+                "Comprar",
+                "foundedOn",
+                scene.today.minusDays(9),
+                "firms",
+                firms,
+                "rules",
+                "Un voto");
         String network = id(scene.submit(201, scene.path() + "/networks", founded));
         String path = "/api/networks/" + network;
         for (int votes : List.of(2, 3)) {
-            scene.submit(200, path + "/events", Map.of(
-                    "kind", "MEETING", "day", scene.today.minusDays(5 - votes), "firms", firms, "words", "Reforma",
-                    "rulesChanged", true, "rules", votes + " votos"));
+            scene.submit(
+                    200,
+                    path + "/events",
+                    Map.of(
+                            "kind",
+                            "MEETING",
+                            "day",
+                            scene.today.minusDays(5 - votes),
+                            "firms",
+                            firms,
+                            "words",
+                            "Reforma",
+                            "rulesChanged",
+                            true,
+                            "rules",
+                            votes + " votos"));
         }
         String second = scene.get(path).at("/events/0/id").asString();
         String first = scene.get(path).at("/events/1/id").asString();
@@ -93,8 +120,22 @@ class PlainRecordRulesTest {
         String event = EventSample.convene(scene);
         String path = "/api/encounters/" + event;
         scene.post(200, path + "/guests", Map.of("marks", List.of(Map.of("firm", firm))));
-        String deal = id(scene.submit(201, path + "/deals", Map.of(
-                "seller", firm, "buyer", "Almacenes", "what", "Telas", "amount", 9000, "currency", "USD", "day", scene.today)));
+        String deal = id(scene.submit(
+                201,
+                path + "/deals",
+                Map.of(
+                        "seller",
+                        firm,
+                        "buyer",
+                        "Almacenes",
+                        "what",
+                        "Telas",
+                        "amount",
+                        9000,
+                        "currency",
+                        "USD",
+                        "day",
+                        scene.today)));
         CreationScene tasks = scene.bean(CreationScene.class);
         assertThat(tasks.waiting(scene.stage)).contains("plan-meetings");
 
@@ -107,8 +148,11 @@ class PlainRecordRulesTest {
         scene.annul(200, "deal", deal);
         scene.annul(200, "event", event);
 
-        assertThat(tasks.waiting(scene.stage)).doesNotContain("plan-meetings", "conclude-encounter", "answer-invitation");
-        assertThat(scene.bean(Processes.class).node("encounter", event).filter(it -> it.state().equals("ACTIVE"))).isEmpty();
+        assertThat(tasks.waiting(scene.stage))
+                .doesNotContain("plan-meetings", "conclude-encounter", "answer-invitation");
+        assertThat(scene.bean(Processes.class).node("encounter", event).filter(it -> it.state()
+                        .equals("ACTIVE")))
+                .isEmpty();
         scene.page("/initiatives/" + scene.stage.initiative() + "/history");
     }
 

@@ -162,7 +162,8 @@ class InputRulesTest {
 
         String asked = money.send(200, page, "due", distant, "grounds", MoneyScene.GROUNDS);
         assertThat(money.contribution(pledge).toString()).doesNotContain(distant.toString());
-        String doubt = HtmlUtils.htmlUnescape(asked.split("name=\"_warned\" value=\"")[1].split("\"")[0]);
+        String doubt = HtmlUtils.htmlUnescape(
+                asked.split("name=\"_warned\" value=\"")[1].split("\"")[0]);
         money.send(302, page, "due", distant, "grounds", MoneyScene.GROUNDS, "_warned", doubt);
 
         assertThat(money.contribution(pledge).toString()).contains(distant.toString());
@@ -190,7 +191,8 @@ class InputRulesTest {
         assertThat(accept("record-deal", "day", "1979-12-31", null)).containsExactly("day min");
         assertThat(accept("record-deal", "day", "1980-01-01", null)).isEmpty();
         assertThat(accept("record-deal", "day", "1900-01-01", "1900-01-01")).isEmpty();
-        assertThat(accept("freeze-baseline", "baselineDate", "1950-01-01", null)).isEmpty();
+        assertThat(accept("freeze-baseline", "baselineDate", "1950-01-01", null))
+                .isEmpty();
         assertThat(accept("record-deal", "born", "1950-01-01", null)).isEmpty();
         assertThat(errors(() -> {
                     InputCheck check = checks.start("test", None.NONE);
@@ -210,7 +212,10 @@ class InputRulesTest {
                 """
                         .formatted(form, key));
         return errors(() -> submission.accept(
-                schema, json.createObjectNode().put(key, day), json.createObjectNode().put(key, stored), null));
+                schema,
+                json.createObjectNode().put(key, day),
+                json.createObjectNode().put(key, stored),
+                null));
     }
 
     private static List<String> errors(Runnable check) {

@@ -15,6 +15,7 @@ class DocumentSample implements RecordSample {
 
     @Override
     public Mistake prepare(MoneyScene scene) {
-        return new Mistake(() -> scene.bean(CreationScene.class).upload(scene.stage), Map.of(), null, "evidencia", "archivo");
+        return new Mistake(
+                () -> scene.bean(CreationScene.class).upload(scene.stage), Map.of(), null, "evidencia", "archivo");
     }
 }

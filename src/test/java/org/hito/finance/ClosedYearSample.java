@@ -15,6 +15,12 @@ class ClosedYearSample implements RecordSample {
     public Mistake prepare(MoneyScene scene) {
         Map<String, Object> year = Map.of("year", scene.today.getYear() - 1);
         return new Mistake(
-                () -> scene.post(201, scene.path() + "/closed-years", year).path("id").asString(), Map.of(), null, "cierre", "cerrado");
+                () -> scene.post(201, scene.path() + "/closed-years", year)
+                        .path("id")
+                        .asString(),
+                Map.of(),
+                null,
+                "cierre",
+                "cerrado");
     }
 }

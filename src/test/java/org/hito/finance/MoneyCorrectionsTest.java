@@ -139,7 +139,9 @@ class MoneyCorrectionsTest {
         JsonNode corrected = money.contribution(pledge);
         assertThat(corrected.path("outstanding").asLong()).isEqualTo(70);
         assertThat(corrected.path("pledgedOn").asString()).isEqualTo("2021-03-01");
-        assertThat(corrected.at("/changes/0/fields")).extracting(JsonNode::asString).containsExactly("amount", "pledgedOn");
+        assertThat(corrected.at("/changes/0/fields"))
+                .extracting(JsonNode::asString)
+                .containsExactly("amount", "pledgedOn");
         assertThat(corrected.at("/changes/0/amountBefore").asLong()).isEqualTo(800);
         money.submit(422, "/api/contributions/" + pledge + "/receipts", money.entryData(1, "day", "2021-02-28"));
         money.annul(200, "movement", receipt);
@@ -160,7 +162,10 @@ class MoneyCorrectionsTest {
 
         assertThat(money.submit(422, receipts, lastWeek).at("/errors/0/message").asString())
                 .contains("corrija primero la fecha del aporte");
-        beans.getBean(JdbcClient.class).sql("UPDATE contribution SET pledged_on = NULL WHERE id = ?::uuid").param(pledge).update();
+        beans.getBean(JdbcClient.class)
+                .sql("UPDATE contribution SET pledged_on = NULL WHERE id = ?::uuid")
+                .param(pledge)
+                .update();
         money.submit(200, receipts, lastWeek);
         assertThat(money.contribution(pledge).path("pledgedOn").asString()).isEqualTo(money.today.toString());
     }

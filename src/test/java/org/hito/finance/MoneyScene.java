@@ -265,8 +265,7 @@ public final class MoneyScene {
     public String charge() {
         String name = "Deudora " + UUID.randomUUID();
         JsonNode data = JsonMapper.shared().readTree("{\"name\":\"" + name + "\"," + KnownFirm.JSON + "}");
-        String firm =
-                post(201, "/api/actors", Map.of("data", data)).path("id").asString();
+        String firm = post(201, "/api/actors", Map.of("data", data)).path("id").asString();
         String service = submit(
                         201,
                         "/api/services",

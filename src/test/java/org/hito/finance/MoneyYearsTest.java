@@ -39,7 +39,12 @@ class MoneyYearsTest {
         money.reschedule(422, pledge, lastYear);
         JsonNode moved = money.reschedule(200, pledge, money.today.plusYears(1));
 
-        money.correct(200, "contribution", pledge, "due", money.today.plusYears(1).withDayOfYear(1).plusDays(money.today.getDayOfYear() == 1 ? 1 : 0));
+        money.correct(
+                200,
+                "contribution",
+                pledge,
+                "due",
+                money.today.plusYears(1).withDayOfYear(1).plusDays(money.today.getDayOfYear() == 1 ? 1 : 0));
         assertThat(moved.path("firstDue").asString()).isEqualTo(lastYear.toString());
         assertThat(funding()).isEqualTo("ON_TRACK");
         assertThat(List.of(pledgedIn(-1), pledgedIn(0), pledgedIn(1))).containsExactly(50L, 0L, 30L);

@@ -19,7 +19,9 @@ class PaymentSample implements RecordSample {
         List<String> file = List.of(scene.bean(CreationScene.class).upload(scene.stage));
         Map<String, Object> payment = Map.of("day", scene.today, "amount", 987, "evidence", file);
         return new Mistake(
-                () -> scene.submit(200, "/api" + charge + "/payments", payment).at("/payments/0/id").asString(),
+                () -> scene.submit(200, "/api" + charge + "/payments", payment)
+                        .at("/payments/0/id")
+                        .asString(),
                 Map.of("amount", 789),
                 id -> charge,
                 "987",

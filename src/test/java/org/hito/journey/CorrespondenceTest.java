@@ -43,11 +43,19 @@ class CorrespondenceTest extends ProjectJourney {
     @Test
     void theNumberOfAnAnnulledLetterIsNotGivenAgain() {
         JsonNode first = file("INCOMING", "2024-03-01", "").must(201).body();
-        client.post("secretary", "/api/records/letter/" + first.path("id").asString() + "/annul", Map.of("grounds", "Duplicada"))
+        client.post(
+                        "secretary",
+                        "/api/records/letter/" + first.path("id").asString() + "/annul",
+                        Map.of("grounds", "Duplicada"))
                 .must(200);
 
         file("INCOMING", "2024-03-02", "e-2024-0001").must(422);
-        assertThat(file("INCOMING", "2024-03-02", "").must(201).body().path("number").asString()).isEqualTo("E-2024-0002");
+        assertThat(file("INCOMING", "2024-03-02", "")
+                        .must(201)
+                        .body()
+                        .path("number")
+                        .asString())
+                .isEqualTo("E-2024-0002");
     }
 
     @Test
@@ -64,7 +72,8 @@ class CorrespondenceTest extends ProjectJourney {
             assertThat(client.get("council1", path).raw().body()).as(path).doesNotContain(subject());
         }
         assertThat(page("secretary", "/initiatives/" + initiative + "/letters")).contains(path(letter));
-        assertThat(page("secretary", path(letter))).contains("/records/letter/" + letter.path("id").asString() + "/correct");
+        assertThat(page("secretary", path(letter)))
+                .contains("/records/letter/" + letter.path("id").asString() + "/correct");
         assertThat(page("secretary", path(letter) + "/correct")).contains(subject());
         client.post("council1", "/api" + path(letter) + "/correct", correction(letter, false))
                 .must(404);

@@ -295,7 +295,8 @@ class FirmsAskedTest {
         due.ask();
         assertThat(creation.waiting(stage)).contains("record-outcome");
 
-        both.forEach(it -> send(200, post(it.replace("/needs/", "/records/need/") + "/annul"), "{\"grounds\":\"Repetida\"}"));
+        both.forEach(it ->
+                send(200, post(it.replace("/needs/", "/records/need/") + "/annul"), "{\"grounds\":\"Repetida\"}"));
         rounds.round();
 
         assertThat(letters()).isEmpty();
@@ -316,7 +317,8 @@ class FirmsAskedTest {
                         {"data":{"kind":"FAIR","name":"Feria","purpose":"Vender","firstDay":"%s","place":"Plaza",
                         "agenda":"Citas","guests":"ALL"}}
                         """
-                                .formatted(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).plusDays(9))),
+                                .formatted(LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC)
+                                        .plusDays(9))),
                 "$.id");
         String annul = "/api/records/event/" + event + "/annul";
 

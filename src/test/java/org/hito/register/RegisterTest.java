@@ -45,10 +45,14 @@ class RegisterTest {
     @Test
     void aCorrectionDoesNotValidateAForgedValue() {
         String need = need("Vender en Panamá");
-        jdbc.sql("UPDATE business_need SET what = 'Falsa' WHERE id = ?::uuid").param(need).update();
+        jdbc.sql("UPDATE business_need SET what = 'Falsa' WHERE id = ?::uuid")
+                .param(need)
+                .update();
 
         scene.correct(200, "need", need, "what", "Falsa también");
-        assertThat(differences()).extracting(Difference::field, Difference::trail).containsExactly(tuple("what", "Vender en Panamá"));
+        assertThat(differences())
+                .extracting(Difference::field, Difference::trail)
+                .containsExactly(tuple("what", "Vender en Panamá"));
 
         scene.correct(200, "need", need, "what", "Vender en Panamá");
         assertThat(differences()).isEmpty();
@@ -58,12 +62,19 @@ class RegisterTest {
     void aForgedAnnulmentAndARestoredRowAreFound() {
         String deleted = need("Borrada");
         String restored = need("Restaurada");
-        String row = jdbc.sql("SELECT to_jsonb(n)::text FROM business_need n WHERE id = ?::uuid").param(restored).query(String.class).single();
+        String row = jdbc.sql("SELECT to_jsonb(n)::text FROM business_need n WHERE id = ?::uuid")
+                .param(restored)
+                .query(String.class)
+                .single();
         scene.annul(200, "need", restored);
 
-        jdbc.sql("INSERT INTO business_need SELECT * FROM jsonb_populate_record(NULL::business_need, ?::jsonb)").param(row).update();
+        jdbc.sql("INSERT INTO business_need SELECT * FROM jsonb_populate_record(NULL::business_need, ?::jsonb)")
+                .param(row)
+                .update();
         jdbc.sql("DELETE FROM business_need WHERE id = ?::uuid").param(deleted).update();
-        jdbc.sql("UPDATE annulment SET record = ?::uuid WHERE record = ?::uuid").params(deleted, restored).update();
+        jdbc.sql("UPDATE annulment SET record = ?::uuid WHERE record = ?::uuid")
+                .params(deleted, restored)
+                .update();
 
         assertThat(differences())
                 .extracting(it -> it.kind() + " " + it.ids().values())
@@ -88,7 +99,11 @@ class RegisterTest {
         assertThat(scene.correct(422, "need", need, "reached", "NO").toString()).contains("reached");
         scene.correct(422, "need", need, "what", " ");
         scene.correct(422, "need", need, "firm", UUID.randomUUID().toString());
-        scene.api.call(403, scene.member("SECRETARY"), "POST /api/records/need/" + need + "/annul", Map.of("grounds", "Error"));
+        scene.api.call(
+                403,
+                scene.member("SECRETARY"),
+                "POST /api/records/need/" + need + "/annul",
+                Map.of("grounds", "Error"));
     }
 
     @Test
@@ -116,17 +131,21 @@ class RegisterTest {
         scene.send(422, "/records/need/annul", "id", free, "grounds", "");
         assertThat(scene.send(409, "/records/need/annul", "id", free, "id", referred, "grounds", "Prueba"))
                 .contains("Registros anulados: 1", "Banco del Norte");
-        assertThat(scene.get(scene.path() + "/needs").findValuesAsString("what")).containsExactly("Remitida");
+        assertThat(scene.get(scene.path() + "/needs").findValuesAsString("what"))
+                .containsExactly("Remitida");
     }
 
     private String need(String what) {
-        Map<String, Object> data = Map.of("firm", firm, "what", what, "area", "MARKETS", "source", "VISIT", "saidOn", scene.today);
+        Map<String, Object> data =
+                Map.of("firm", firm, "what", what, "area", "MARKETS", "source", "VISIT", "saidOn", scene.today);
         return scene.submit(201, scene.path() + "/needs", data).path("id").asString();
     }
 
     private String refer(String need) {
         Map<String, Object> data = Map.of("institution", "Banco del Norte", "referredOn", scene.today);
-        return scene.submit(201, "/api/needs/" + need + "/referrals", data).path("id").asString();
+        return scene.submit(201, "/api/needs/" + need + "/referrals", data)
+                .path("id")
+                .asString();
     }
 
     private List<Difference> differences() {

@@ -37,8 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 class WriteTakeout {
 
     private static final int ROWS_AT_ONCE = 500;
-    private static final String FILES =
-            "document_view WHERE id NOT IN (SELECT id FROM hito_past.withdrawn_documents)";
+    private static final String FILES = "document_view WHERE id NOT IN (SELECT id FROM hito_past.withdrawn_documents)";
     private static final String GUIDE = "takeout/README.md";
     private static final String TRAIL =
             """

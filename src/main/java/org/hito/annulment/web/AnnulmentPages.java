@@ -56,9 +56,7 @@ class AnnulmentPages {
         try {
             String list = records.find(target).list();
             commands.run(AnnulRecord.class, target, SentGrounds.of(grounds));
-            return new Redirect(list, Map.of())
-                    .notice("annul.done")
-                    .send(flash);
+            return new Redirect(list, Map.of()).notice("annul.done").send(flash);
         } catch (FormInvalid invalid) {
             response.setStatus(invalid.status().value());
             model.addAttribute("error", invalid.errors().get(0).message());

@@ -46,10 +46,7 @@ class BulkAnnulmentPages {
 
     @GetMapping
     @TodayOnly
-    String form(
-            @PathVariable String type,
-            Selection selection,
-            Model model) {
+    String form(@PathVariable String type, Selection selection, Model model) {
         List<Selected> selected = selected(type, selection).stream()
                 .map(it -> new Selected(it, records.permission(it).denial().orElse(null)))
                 .toList();
@@ -81,7 +78,9 @@ class BulkAnnulmentPages {
             }
         }
         if (refused.isEmpty() && !selected.isEmpty()) {
-            return new Redirect(selection.backPath(), Map.of()).notice("annul.bulk.done").send(flash);
+            return new Redirect(selection.backPath(), Map.of())
+                    .notice("annul.bulk.done")
+                    .send(flash);
         }
         response.setStatus(HttpStatus.CONFLICT.value());
         model.addAttribute("annulled", selected.size() - refused.size());

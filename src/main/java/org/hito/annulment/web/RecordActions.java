@@ -55,7 +55,13 @@ public class RecordActions {
     private @Nullable Links links(AnyRecord record, boolean changes) {
         boolean permitted = records.permission(record).isGranted();
         return permitted || changes
-                ? new Links(record.path(), permitted && record.correctable() && record.correctionPermission().isGranted(), permitted, changes)
+                ? new Links(
+                        record.path(),
+                        permitted
+                                && record.correctable()
+                                && record.correctionPermission().isGranted(),
+                        permitted,
+                        changes)
                 : null;
     }
 }

@@ -42,7 +42,8 @@ class RecordTypeApi {
                 types.put(type.name(), new RecordTypeJson(type.name(), false, false, reason));
             }
         }
-        records.types().forEach(it -> types.put(it.type(), new RecordTypeJson(it.type(), it.correctable(), true, null)));
+        records.types()
+                .forEach(it -> types.put(it.type(), new RecordTypeJson(it.type(), it.correctable(), true, null)));
         return new RecordTypeList(List.copyOf(types.values()));
     }
 }

@@ -5,8 +5,7 @@ import org.hito.audit.record.LiveTable;
 /** The live table of auditors' findings, with their current owner and status. */
 final class FindingLiveTable {
 
-    private static final String STATUS =
-            "CASE WHEN step.act IN ('ANSWERED', 'CLOSED') THEN step.act ELSE 'OPEN' END";
+    private static final String STATUS = "CASE WHEN step.act IN ('ANSWERED', 'CLOSED') THEN step.act ELSE 'OPEN' END";
 
     private FindingLiveTable() {}
 

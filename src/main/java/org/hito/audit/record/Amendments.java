@@ -63,7 +63,8 @@ public class Amendments {
         return all().stream()
                 .filter(it -> it.records().name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("No record type declares amendable(\"" + name + "\", ...)"));
+                .orElseThrow(
+                        () -> new IllegalStateException("No record type declares amendable(\"" + name + "\", ...)"));
     }
 
     public Snapshot snapshot(Declared declared, AuditStream stream, UUID id) {
@@ -93,8 +94,9 @@ public class Amendments {
             List<@Nullable Object> was = before.minus(after, field);
             List<@Nullable Object> now = after.minus(before, field);
             if (was.size() > 1 || was.size() != now.size()) {
-                throw new IllegalStateException("A correction of %s must change one value of %s, and add or remove no row"
-                        .formatted(declared.records().name(), field));
+                throw new IllegalStateException(
+                        "A correction of %s must change one value of %s, and add or remove no row"
+                                .formatted(declared.records().name(), field));
             }
             if (!was.isEmpty()) {
                 entry = entry.changed(Amendable.key(field), was.get(0), now.get(0));

@@ -57,13 +57,18 @@ class DeclaredComparisons implements Comparison.Source {
     }
 
     private Supplier<List<Comparison>> amended(RecordType<?> type, Supplier<List<Comparison>> create) {
-        List<Amendable> records = type.all(Aspect.Amended.class).stream().map(Aspect.Amended::records).toList();
-        return records.isEmpty() ? create : () -> {
-            Comparison.Amended amended = new Comparison.Amended(records, new AuditedFields.LoggedValues(Map.of(), new Survivors(jdbc)));
-            return create.get().stream()
-                    .map(it -> it.amendedBy(amended))
-                    .toList();
-        };
+        List<Amendable> records = type.all(Aspect.Amended.class).stream()
+                .map(Aspect.Amended::records)
+                .toList();
+        return records.isEmpty()
+                ? create
+                : () -> {
+                    Comparison.Amended amended = new Comparison.Amended(
+                            records, new AuditedFields.LoggedValues(Map.of(), new Survivors(jdbc)));
+                    return create.get().stream()
+                            .map(it -> it.amendedBy(amended))
+                            .toList();
+                };
     }
 
     /** Some comparisons exist only for today, so a reading of the past must not be the one that takes the samples. */

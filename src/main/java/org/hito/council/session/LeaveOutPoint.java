@@ -99,7 +99,12 @@ public class LeaveOutPoint implements InputCommand<PointContext, SentWords, None
                 then == null || then.isEmpty() || check.choice("then", then, Then.values()) == Then.WRITTEN_VOTE;
         LocalDate closes = writtenVote ? check.optionalDay("closes", fields.closes()) : null;
         check.validate();
-        if (leaveOut(context.session(), context.point(), grounds, writtenVote, closes == null ? null : calendar.endOf(closes))) {
+        if (leaveOut(
+                context.session(),
+                context.point(),
+                grounds,
+                writtenVote,
+                closes == null ? null : calendar.endOf(closes))) {
             token.pointTaken(context.session().id());
         }
         return None.NONE;
@@ -122,7 +127,8 @@ public class LeaveOutPoint implements InputCommand<PointContext, SentWords, None
     }
 
     /** Returns whether the session has begun. If it has not, everyone who was invited is notified. */
-    private boolean leaveOut(Session session, AgendaPoint point, String grounds, boolean writtenVote, @Nullable Instant closes) {
+    private boolean leaveOut(
+            Session session, AgendaPoint point, String grounds, boolean writtenVote, @Nullable Instant closes) {
         UUID id = session.id();
         boolean on = session.status() == SessionStatus.OPEN;
         boolean asked = writtenVote && !point.onlyInSession();

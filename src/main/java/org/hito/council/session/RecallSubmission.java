@@ -47,7 +47,14 @@ public class RecallSubmission
     private final Notices notices;
     private final CurrentActor actor;
 
-    RecallSubmission(RoundAccess access, RecalledRounds rounds, ObjectProvider<Recallable> kinds, ObsoletePoints points, Initiatives initiatives, Notices notices, CurrentActor actor) {
+    RecallSubmission(
+            RoundAccess access,
+            RecalledRounds rounds,
+            ObjectProvider<Recallable> kinds,
+            ObsoletePoints points,
+            Initiatives initiatives,
+            Notices notices,
+            CurrentActor actor) {
         this.access = access;
         this.rounds = rounds;
         this.kinds = kinds;
@@ -77,7 +84,9 @@ public class RecallSubmission
             return Permission.granted().unless(true, () -> new StateMoved("problem.round-closed"));
         }
         UUID initiative = item.initiative();
-        return (initiative == null ? Permission.granted() : initiatives.status(initiative).work())
+        return (initiative == null
+                        ? Permission.granted()
+                        : initiatives.status(initiative).work())
                 .unless(kind(item).isEmpty(), () -> new StateMoved("problem.recall-not-possible"))
                 .unless(rounds.hasBegun(item.id()), () -> new StateMoved("problem.recall-too-late"));
     }

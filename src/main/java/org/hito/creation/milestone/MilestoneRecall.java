@@ -27,7 +27,9 @@ class MilestoneRecall implements Recallable {
 
     @Override
     public boolean covers(Item item) {
-        return item.kind() == ItemKind.MILESTONE && item.supersedes() == null && frozen.ofItem(item.id()).isPresent();
+        return item.kind() == ItemKind.MILESTONE
+                && item.supersedes() == null
+                && frozen.ofItem(item.id()).isPresent();
     }
 
     @Override

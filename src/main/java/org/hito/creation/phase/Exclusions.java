@@ -30,7 +30,13 @@ public class Exclusions {
     private final Annulments annulments;
     private final Trail trail;
 
-    Exclusions(WithdrawInitiative withdrawal, LifecycleTurn turn, Initiatives initiatives, ObjectProvider<InitiativeDependents> dependents, Annulments annulments, Trail trail) {
+    Exclusions(
+            WithdrawInitiative withdrawal,
+            LifecycleTurn turn,
+            Initiatives initiatives,
+            ObjectProvider<InitiativeDependents> dependents,
+            Annulments annulments,
+            Trail trail) {
         this.withdrawal = withdrawal;
         this.turn = turn;
         this.initiatives = initiatives;
@@ -59,7 +65,8 @@ public class Exclusions {
     }
 
     void markAsTrial(UUID initiative, String grounds) {
-        trail.record(exclude(initiative, Exclusion.TRIAL, ExclusionRecords.TRIAL, grounds).with("grounds", grounds));
+        trail.record(exclude(initiative, Exclusion.TRIAL, ExclusionRecords.TRIAL, grounds)
+                .with("grounds", grounds));
     }
 
     /** Returns the audit entry, which the caller completes and records. */

@@ -62,7 +62,8 @@ class RecordSearch {
             for (Searchable search : type.all(Searchable.class)) {
                 if (only.isEmpty() || only.equals(search.type())) {
                     String visible = scope.condition(search.visibility(), type.readRule(), search.initiative());
-                    String listed = "(%s) AND %s".formatted(visible, Exclusion.listed("CAST(" + search.initiative() + " AS uuid)"));
+                    String listed = "(%s) AND %s"
+                            .formatted(visible, Exclusion.listed("CAST(" + search.initiative() + " AS uuid)"));
                     search.texts()
                             .forEach(text -> parts.add(select(search, matches(search, text, typed, scope), listed)));
                 }

@@ -38,6 +38,10 @@ class RecordApi {
     AnyRecordJson one(@PathVariable String type, @PathVariable String id) {
         AnyRecord record = records.find(Target.NONE.with("type", type).with("id", id));
         return new AnyRecordJson(
-                type, record.id(), record.title(), record.page(), details.annulment(record).orElse(null));
+                type,
+                record.id(),
+                record.title(),
+                record.page(),
+                details.annulment(record).orElse(null));
     }
 }

@@ -34,7 +34,12 @@ class RecordPages {
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
 
-    RecordPages(AnyRecords records, Annulments annulments, RecordDetails details, InitiativeAccess access, InitiativeFrames frames) {
+    RecordPages(
+            AnyRecords records,
+            Annulments annulments,
+            RecordDetails details,
+            InitiativeAccess access,
+            InitiativeFrames frames) {
         this.records = records;
         this.annulments = annulments;
         this.details = details;
@@ -65,7 +70,9 @@ class RecordPages {
         access.atWork(initiative);
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("filtered", !type.isEmpty());
-        model.addAttribute("rows", annulments.page(initiative, type, after, PageLimit.DEFAULT).with(this::readable));
+        model.addAttribute(
+                "rows",
+                annulments.page(initiative, type, after, PageLimit.DEFAULT).with(this::readable));
         return "annulment/annulled";
     }
 

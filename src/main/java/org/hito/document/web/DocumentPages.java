@@ -23,7 +23,8 @@ class DocumentPages {
     private final TeamAccess team;
     private final People people;
 
-    DocumentPages(ReadDocument read, DocumentWithdrawal withdrawal, Annulments annulments, TeamAccess team, People people) {
+    DocumentPages(
+            ReadDocument read, DocumentWithdrawal withdrawal, Annulments annulments, TeamAccess team, People people) {
         this.read = read;
         this.withdrawal = withdrawal;
         this.annulments = annulments;

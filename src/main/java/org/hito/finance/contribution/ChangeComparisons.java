@@ -50,7 +50,7 @@ final class ChangeComparisons {
                         "changedOn",
                         "writtenOff",
                         "changedTerms",
-"amountBefore",
+                        "amountBefore",
                         "dueBefore",
                         "termsBefore",
                         "grounds",

@@ -91,7 +91,7 @@ class ContributionTrail {
                 .with("changedOn", change.day().toString())
                 .with("writtenOff", change.writtenOff())
                 .with("changedTerms", change.fields())
-.with("amountBefore", change.amountBefore())
+                .with("amountBefore", change.amountBefore())
                 .with("dueBefore", text(change.dueBefore()))
                 .with("termsBefore", change.termsBefore())
                 .with("grounds", change.grounds())

@@ -19,7 +19,13 @@ class MovementDoubts {
     private final MovementTable movements;
     private final Moments moments;
 
-    MovementDoubts(AmountDoubts general, Balances balances, Doubts doubts, Amounts amounts, MovementTable movements, Moments moments) {
+    MovementDoubts(
+            AmountDoubts general,
+            Balances balances,
+            Doubts doubts,
+            Amounts amounts,
+            MovementTable movements,
+            Moments moments) {
         this.general = general;
         this.balances = balances;
         this.doubts = doubts;
@@ -50,10 +56,15 @@ class MovementDoubts {
     private void checkCashOnDay(Contribution contribution, Movement expense) {
         BigDecimal cash = movements.of(contribution.id()).stream()
                 .filter(it -> !it.day().isAfter(expense.day()))
-                .map(it -> it.kind() == Movement.Kind.RECEIVED ? it.amount() : it.amount().negate())
+                .map(it -> it.kind() == Movement.Kind.RECEIVED
+                        ? it.amount()
+                        : it.amount().negate())
                 .reduce(BigDecimal.ZERO, BigDecimal::add);
         if (expense.amount().compareTo(cash) > 0) {
-            doubts.raise("BEFORE_RECEIPTS", moments.day(expense.day()), amounts.of(cash.max(BigDecimal.ZERO), contribution.currency()));
+            doubts.raise(
+                    "BEFORE_RECEIPTS",
+                    moments.day(expense.day()),
+                    amounts.of(cash.max(BigDecimal.ZERO), contribution.currency()));
         }
     }
 }

@@ -22,7 +22,7 @@ public record PledgeChange(
         LocalDate day,
         BigDecimal writtenOff,
         List<String> fields,
-BigDecimal amountBefore,
+        BigDecimal amountBefore,
         @Nullable LocalDate dueBefore,
         String termsBefore,
         String grounds,

@@ -63,14 +63,16 @@ public class PledgeChanges {
                         PledgeChange::contribution, Collectors.mapping(PledgeChange::termsBefore, Collectors.toSet())));
     }
 
-    PledgeChange add(Contribution before, PledgeChange.Kind kind, BigDecimal writtenOff, List<String> fields, String grounds) {
+    PledgeChange add(
+            Contribution before, PledgeChange.Kind kind, BigDecimal writtenOff, List<String> fields, String grounds) {
         PledgeChange it = new PledgeChange(
                 UUID.randomUUID(),
                 before.id(),
                 kind,
                 calendar.today(),
                 writtenOff,
-                fields, before.amount(),
+                fields,
+                before.amount(),
                 before.due(),
                 Promise.of(before).terms(),
                 grounds,
@@ -86,7 +88,7 @@ public class PledgeChanges {
                 .params(it.id(), it.contribution(), kind.name(), it.day(), it.writtenOff(), it.amountBefore())
                 .param(it.dueBefore())
                 .params(it.termsBefore(), grounds, it.person(), Timestamp.from(it.at()))
-.param(fields.toArray(String[]::new))
+                .param(fields.toArray(String[]::new))
                 .update();
         return it;
     }

@@ -57,7 +57,8 @@ class PledgeCorrections implements Correctable<Contribution> {
             Annulments annulments,
             ContributionTrail trail,
             TeamAccess team,
-            DirectorNotices director, CommunityCalendar calendar) {
+            DirectorNotices director,
+            CommunityCalendar calendar) {
         this.list = list;
         this.table = table;
         this.form = form;
@@ -140,7 +141,8 @@ class PledgeCorrections implements Correctable<Contribution> {
         LocalDate pledgedOn = typed.pledgedOn() == null && before.pledgedOn() != null
                 ? calendar.dayOf(before.promisedAt())
                 : typed.pledgedOn();
-        Promise terms = typed.by(organisation).usable(before.from(), before.until()).on(pledgedOn);
+        Promise terms =
+                typed.by(organisation).usable(before.from(), before.until()).on(pledgedOn);
         if (terms.equals(Promise.of(before))) {
             throw StateMoved.slip("problem.record-unchanged");
         }

@@ -148,7 +148,7 @@ public class LedgerEntries {
                   (SELECT name FROM finance_project p WHERE p.id = m.project) AS project_name
                 FROM (%s) m
                 """
-                        .formatted(CONTRIBUTOR, rows);
+                .formatted(CONTRIBUTOR, rows);
     }
 
     private static String from(@Nullable UUID initiative, LedgerFilter filter) {

@@ -39,7 +39,8 @@ class DependentMoney implements InitiativeDependents {
                 .query((row, n) -> new Dependent(
                         row.getString("type"),
                         row.getObject("id", UUID.class),
-                        row.getString("name") + ": " + amounts.of(row.getBigDecimal("amount"), row.getString("currency")),
+                        row.getString("name") + ": "
+                                + amounts.of(row.getBigDecimal("amount"), row.getString("currency")),
                         row.getString("path")))
                 .list();
     }

@@ -92,7 +92,8 @@ public class FundingPeriods {
     private Set<UUID> inactiveIn(Collection<UUID> ids, int year) {
         return register.all(ids).stream()
                 .filter(it -> year < calendar.dayOf(it.registeredAt()).getYear()
-                        || (it.closedAt() != null && year >= calendar.dayOf(it.closedAt()).getYear()))
+                        || (it.closedAt() != null
+                                && year >= calendar.dayOf(it.closedAt()).getYear()))
                 .map(Initiative::id)
                 .collect(Collectors.toSet());
     }

@@ -59,7 +59,12 @@ class MarketStepRecords implements RecordDeclaration {
                 .writableBy(row -> team.permission(row.initiative()))
                 .form("record-market-step", "firm=organisation", "market", "stage", "reachedOn", "evidence")
                 .prefilledBy(row -> new FormPrefill(
-                        null, Map.of("firms", participation.options(row.initiative()), "markets", RecordMarketStep.markets())));
+                        null,
+                        Map.of(
+                                "firms",
+                                participation.options(row.initiative()),
+                                "markets",
+                                RecordMarketStep.markets())));
     }
 
     @Override

@@ -84,7 +84,15 @@ class DealRecords implements RecordDeclaration {
                 .titledBy("concat_ws(' · ', (SELECT name FROM organisation_view WHERE id = it.seller), it.what)")
                 .listedOn("/initiatives/{" + initiative + "}/deals")
                 .writableBy(row -> team.permission(row.initiative()))
-                .form("record-direct-deal", "channel", "seller", "buyer=buyer_name", "what", "amount", "currency", "day")
+                .form(
+                        "record-direct-deal",
+                        "channel",
+                        "seller",
+                        "buyer=buyer_name",
+                        "what",
+                        "amount",
+                        "currency",
+                        "day")
                 .prefilledBy(corrections::options)
                 .checkedBy(corrections::errors)
                 .beforeSave(corrections::resolveBuyer);

@@ -29,7 +29,8 @@ class EncounterCorrections {
     /** While the event is open, these columns change only through {@link ChangeEncounter}, which notifies the firms. */
     void requireSameForGuests(StoredRow row, ObjectNode columns) {
         boolean changed = Stream.of("place", "agenda", "rules")
-                .anyMatch(it -> columns.has(it) && !lines(columns.path(it).asString("")).equals(lines(row.text(it))));
+                .anyMatch(it ->
+                        columns.has(it) && !lines(columns.path(it).asString("")).equals(lines(row.text(it))));
         if (changed && table.lock(row.id()).open()) {
             throw StateMoved.slip("problem.encounter-announced");
         }

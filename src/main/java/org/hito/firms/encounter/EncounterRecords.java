@@ -106,7 +106,12 @@ class EncounterRecords implements RecordDeclaration {
                 .form("convene-encounter", "kind", "name", "purpose", "place", "agenda", "rules")
                 .beforeSave(corrections::requireSameForGuests)
                 .beforeAnnul(corrections::end)
-                .parts("encounter_guest", "encounter_meeting", "encounter_change", "business_question", "encounter_opinion");
+                .parts(
+                        "encounter_guest",
+                        "encounter_meeting",
+                        "encounter_change",
+                        "business_question",
+                        "encounter_opinion");
     }
 
     private List<Comparison> comparisons() {

@@ -54,6 +54,8 @@ class DismissedNeeds {
     }
 
     void forget(Dismissed need) {
-        jdbc.sql("DELETE FROM business_need_dismissal WHERE id = ?").param(need.id()).update();
+        jdbc.sql("DELETE FROM business_need_dismissal WHERE id = ?")
+                .param(need.id())
+                .update();
     }
 }

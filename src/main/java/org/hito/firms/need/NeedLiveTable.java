@@ -19,7 +19,8 @@ class NeedLiveTable implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(RecordType.withoutTable("need-state").readableBy(ReadRule.TEAM).liveTable(table()));
+        return List.of(
+                RecordType.withoutTable("need-state").readableBy(ReadRule.TEAM).liveTable(table()));
     }
 
     private LiveTable table() {

@@ -82,7 +82,12 @@ class NeedRecords implements RecordDeclaration {
     }
 
     @Bean
-    static Register needRegister(Registers registers, TeamAccess team, RecordNeed recording, DismissedNeeds dismissals, ApplicationEventPublisher events) {
+    static Register needRegister(
+            Registers registers,
+            TeamAccess team,
+            RecordNeed recording,
+            DismissedNeeds dismissals,
+            ApplicationEventPublisher events) {
         return registers
                 .of(NEED)
                 .titledBy("it.what")

@@ -34,7 +34,12 @@ public class PhaseNeeds {
     private final DismissedNeeds dismissals;
 
     PhaseNeeds(
-            NeedTable table, RecordNeed record, ActorRegister register, NeedTrail trail, CommunityCalendar calendar, DismissedNeeds dismissals) {
+            NeedTable table,
+            RecordNeed record,
+            ActorRegister register,
+            NeedTrail trail,
+            CommunityCalendar calendar,
+            DismissedNeeds dismissals) {
         this.table = table;
         this.record = record;
         this.register = register;
@@ -71,7 +76,9 @@ public class PhaseNeeds {
             UUID firm = register.meant(initiative, it.saidBy()).orElse(null);
             boolean known = before.removeIf(there -> same(there, it, firm));
             List<Dismissed> matching = dismissed.stream()
-                    .filter(one -> one.what().equals(it.what().strip()) && Objects.equals(one.firm(), firm) && one.area() == it.area())
+                    .filter(one -> one.what().equals(it.what().strip())
+                            && Objects.equals(one.firm(), firm)
+                            && one.area() == it.area())
                     .toList();
             unnamed.removeAll(matching);
             if (!known && matching.isEmpty()) {

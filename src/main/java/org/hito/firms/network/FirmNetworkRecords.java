@@ -67,7 +67,10 @@ class FirmNetworkRecords implements RecordDeclaration {
                         "business.network-rules-changed")
                 .amendable("network", "business.network-corrected", "business.network-annulled")
                 .amendable(new Amendable(
-                        "network-event", "business_network_event", "business.network-event-corrected", "business.network-event-annulled"))
+                        "network-event",
+                        "business_network_event",
+                        "business.network-event-corrected",
+                        "business.network-event-annulled"))
                 .ownedBy("initiative")
                 .referencesOrganisation(
                         "business_network_member.organisation", "business_network_presence.organisation")

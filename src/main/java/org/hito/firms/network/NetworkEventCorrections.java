@@ -28,14 +28,20 @@ class NetworkEventCorrections {
     /** A meeting that changed the rules remains a meeting. */
     List<FieldError> errors(StoredRow row, Answers answers) {
         FirmNetwork network = network(row);
-        FirmNetwork.Event event = network.events().stream().filter(it -> it.id().equals(row.id())).findFirst().orElseThrow();
+        FirmNetwork.Event event = network.events().stream()
+                .filter(it -> it.id().equals(row.id()))
+                .findFirst()
+                .orElseThrow();
         List<FieldError> errors = new ArrayList<>(answers.notBefore("day", network.foundedOn()));
         answers.day("day").filter(day -> !day.equals(event.day())).ifPresent(day -> event.firms().stream()
                 .flatMap(it -> network.left(it.id().toString()).stream())
                 .min(Comparator.naturalOrder())
                 .filter(day::isAfter)
                 .ifPresent(left -> errors.add(FieldError.notAfter("day", left))));
-        if (network.ruled(event) && answers.text("kind").filter(it -> !it.equals(event.kind().name())).isPresent()) {
+        if (network.ruled(event)
+                && answers.text("kind")
+                        .filter(it -> !it.equals(event.kind().name()))
+                        .isPresent()) {
             errors.add(new FieldError("kind", "option", Map.of("kind", "changed-rules")));
         }
         return errors;
@@ -46,11 +52,13 @@ class NetworkEventCorrections {
         FirmNetwork network = network(meeting);
         FirmNetwork.Rules current = network.rules().get(0);
         FirmNetwork.Rules remaining = network.rules().stream()
-                .filter(it -> it.version() == 1 || it.meeting() != null && !meeting.id().equals(it.meeting()))
+                .filter(it -> it.version() == 1
+                        || it.meeting() != null && !meeting.id().equals(it.meeting()))
                 .findFirst()
                 .orElseThrow();
         if (!remaining.words().equals(current.words())) {
-            FirmNetwork.Rules restored = new FirmNetwork.Rules(current.version() + 1, remaining.words(), current.day(), null);
+            FirmNetwork.Rules restored =
+                    new FirmNetwork.Rules(current.version() + 1, remaining.words(), current.day(), null);
             table.rule(network.id(), restored);
             trail.ruled(network, restored);
         }

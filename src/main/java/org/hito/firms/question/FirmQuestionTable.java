@@ -117,12 +117,17 @@ class FirmQuestionTable {
 
     /** Open or not. */
     List<FirmQuestion> aboutEncounter(UUID encounter) {
-        return jdbc.sql(SELECT + " WHERE q.encounter = ?").param(encounter).query(ROW).list();
+        return jdbc.sql(SELECT + " WHERE q.encounter = ?")
+                .param(encounter)
+                .query(ROW)
+                .list();
     }
 
     /** The notifications of a need's answers, and the questions about their outcomes. */
     List<FirmQuestion> aboutNeed(UUID need) {
-        return jdbc.sql(SELECT + " WHERE q.subject = :id OR q.answer = ANY (ARRAY(SELECT id FROM business_answer WHERE need = :id))")
+        return jdbc.sql(
+                        SELECT
+                                + " WHERE q.subject = :id OR q.answer = ANY (ARRAY(SELECT id FROM business_answer WHERE need = :id))")
                 .param("id", need)
                 .query(ROW)
                 .list();

@@ -210,7 +210,8 @@ public class DeliverService
         if (!deliveries.lockFirm(firm)) {
             throw new NotFound("problem.actor-not-found");
         }
-        UUID override = service.free() ? window.exceptionFor(service.id(), service.line(), firm, form.day(), null) : null;
+        UUID override =
+                service.free() ? window.exceptionFor(service.id(), service.line(), firm, form.day(), null) : null;
         if (service.free()) {
             participation.mustTakePart(service.initiative(), firm);
         }

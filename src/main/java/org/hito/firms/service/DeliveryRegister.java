@@ -45,7 +45,17 @@ class DeliveryRegister {
     private final TeamAccess team;
     private final CommunityCalendar calendar;
 
-    DeliveryRegister(Services services, DeliveryTable deliveries, OnceInAWindow window, FirmChoice choice, Participation participation, MoneyChanges money, DirectorNotices director, AnyRecords records, TeamAccess team, CommunityCalendar calendar) {
+    DeliveryRegister(
+            Services services,
+            DeliveryTable deliveries,
+            OnceInAWindow window,
+            FirmChoice choice,
+            Participation participation,
+            MoneyChanges money,
+            DirectorNotices director,
+            AnyRecords records,
+            TeamAccess team,
+            CommunityCalendar calendar) {
         this.services = services;
         this.deliveries = deliveries;
         this.window = window;
@@ -90,7 +100,9 @@ class DeliveryRegister {
     private List<FieldError> check(StoredRow row, Answers answers) {
         List<FieldError> errors = new ArrayList<>(answers.notAhead(DAY, calendar));
         Price price = services.delivery(row.id()).price();
-        if (errors.isEmpty() && price != null && answers.day(DAY).filter(price.payBy()::isBefore).isPresent()) {
+        if (errors.isEmpty()
+                && price != null
+                && answers.day(DAY).filter(price.payBy()::isBefore).isPresent()) {
             errors.add(FieldError.notAfter(DAY, price.payBy()));
         }
         return errors;

@@ -60,7 +60,8 @@ class DeliveryTable {
      *
      * @param corrected a delivery that is ignored, as are those that the council allowed in spite of it; or null
      */
-    Optional<ServiceDelivery> free(UUID organisation, ServiceLine line, LocalDate after, LocalDate before, @Nullable UUID corrected) {
+    Optional<ServiceDelivery> free(
+            UUID organisation, ServiceLine line, LocalDate after, LocalDate before, @Nullable UUID corrected) {
         return jdbc.sql(SELECT + " WHERE d.organisation = ? AND d.line = ? AND d.free AND d.day > ? AND d.day < ?"
                         + " AND d.id IS DISTINCT FROM ?::uuid"
                         + " AND NOT EXISTS (SELECT 1 FROM service_override v WHERE v.id = d.override AND v.earlier = ?::uuid)"

@@ -34,14 +34,16 @@ class ContinuityRecords implements RecordDeclaration {
 
     /** A backing that comes from phase I or from a setting is corrected there. */
     @Bean
-    static Register backingRegister(Registers registers, Initiatives initiatives, PrepareEnds ends, BackingTable table, ComingEnds coming) {
+    static Register backingRegister(
+            Registers registers, Initiatives initiatives, PrepareEnds ends, BackingTable table, ComingEnds coming) {
         return registers
                 .of("backing")
                 .titledBy("it.name")
                 .shownOn("/initiatives/{it.initiative}/continuity")
                 .writableBy(row -> ends.permission(initiatives.get(row.initiative()))
                         .unless(
-                                table.of(List.of(row.initiative())).stream().anyMatch(it -> it.id().equals(row.id()) && !it.added()),
+                                table.of(List.of(row.initiative())).stream()
+                                        .anyMatch(it -> it.id().equals(row.id()) && !it.added()),
                                 () -> new StateMoved("problem.backing-derived")))
                 .beforeAnnul(row -> coming.overtaken(row.id()));
     }

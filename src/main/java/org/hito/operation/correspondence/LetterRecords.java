@@ -54,7 +54,8 @@ class LetterRecords implements RecordDeclaration {
 
     /** The title is the number, which {@link LetterRegister} does not give again after an annulment. */
     @Bean
-    static Register letterCorrections(Registers registers, TeamAccess team, LetterRegister numbers, InitiativeLocks locks) {
+    static Register letterCorrections(
+            Registers registers, TeamAccess team, LetterRegister numbers, InitiativeLocks locks) {
         return registers
                 .of("letter")
                 .titledBy("it.number")

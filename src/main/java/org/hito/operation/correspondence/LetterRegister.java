@@ -62,7 +62,8 @@ class LetterRegister {
 
     List<FieldError> duplicateNumber(UUID id, UUID initiative, Answers answers) {
         return jdbc.sql(
-                        "SELECT 1 FROM (%s) used WHERE initiative = ? AND id <> ? AND coalesce(direction = ?, true) AND upper(number) = upper(?) LIMIT 1".formatted(USED))
+                        "SELECT 1 FROM (%s) used WHERE initiative = ? AND id <> ? AND coalesce(direction = ?, true) AND upper(number) = upper(?) LIMIT 1"
+                                .formatted(USED))
                 .params(
                         initiative,
                         id,
@@ -77,7 +78,8 @@ class LetterRegister {
         String prefix = (form.direction() == LetterDirection.INCOMING ? "E-" : "S-")
                 + form.day().getYear() + "-";
         BigInteger next = jdbc.sql(
-                        "SELECT coalesce(max(substring(upper(number), ?)::numeric), 0) + 1 FROM (%s) used WHERE initiative = ?".formatted(USED))
+                        "SELECT coalesce(max(substring(upper(number), ?)::numeric), 0) + 1 FROM (%s) used WHERE initiative = ?"
+                                .formatted(USED))
                 .params("^" + prefix + "([0-9]+)$", initiative)
                 .query(BigInteger.class)
                 .single();

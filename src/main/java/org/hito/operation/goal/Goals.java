@@ -109,7 +109,10 @@ public class Goals implements SubjectLoader<Goal> {
 
     /** A link that was removed stays in the history of its initiative, and so does its goal. */
     void requireNeverLinked(UUID goal) {
-        if (jdbc.sql("SELECT EXISTS (SELECT 1 FROM operation_goal_link WHERE goal = ?)").param(goal).query(Boolean.class).single()) {
+        if (jdbc.sql("SELECT EXISTS (SELECT 1 FROM operation_goal_link WHERE goal = ?)")
+                .param(goal)
+                .query(Boolean.class)
+                .single()) {
             throw StateMoved.slip("problem.goal-linked");
         }
     }

@@ -23,7 +23,9 @@ class PlanRecall implements Recallable {
     @Override
     public boolean covers(Item item) {
         return item.kind() == ItemKind.YEAR
-                && papers.ofItem(item.id()).filter(it -> it.kind() == YearPaper.Kind.PLAN).isPresent();
+                && papers.ofItem(item.id())
+                        .filter(it -> it.kind() == YearPaper.Kind.PLAN)
+                        .isPresent();
     }
 
     @Override

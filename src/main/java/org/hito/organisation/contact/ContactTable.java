@@ -62,7 +62,8 @@ class ContactTable {
     }
 
     List<Contact> of(UUID organisation) {
-        return jdbc.sql(SELECT + " WHERE c.organisation = ? AND " + Annulments.notAnnulled(CorrectableContacts.TYPE, "c.id") + " ORDER BY c.recorded_at, c.id")
+        return jdbc.sql(SELECT + " WHERE c.organisation = ? AND "
+                        + Annulments.notAnnulled(CorrectableContacts.TYPE, "c.id") + " ORDER BY c.recorded_at, c.id")
                 .param(organisation)
                 .query(ROW)
                 .list();

@@ -58,7 +58,18 @@ class CorrectableContacts implements Correctable<Contact> {
     private final MessageSource messages;
     private final Trail trail;
 
-    CorrectableContacts(ContactTable table, Contacts contacts, RecordContact recording, Organisations organisations, Erasure erasure, Annulments annulments, ObjectProvider<TaskForms> forms, People people, CommunityCalendar calendar, MessageSource messages, Trail trail) {
+    CorrectableContacts(
+            ContactTable table,
+            Contacts contacts,
+            RecordContact recording,
+            Organisations organisations,
+            Erasure erasure,
+            Annulments annulments,
+            ObjectProvider<TaskForms> forms,
+            People people,
+            CommunityCalendar calendar,
+            MessageSource messages,
+            Trail trail) {
         this.table = table;
         this.contacts = contacts;
         this.recording = recording;
@@ -111,7 +122,8 @@ class CorrectableContacts implements Correctable<Contact> {
 
     @Override
     public Permission correctionPermission(Contact contact) {
-        return Permission.granted().unless(contact.status() != Contact.Status.ACTIVE, () -> StateMoved.slip("problem.contact-withdrawn"));
+        return Permission.granted()
+                .unless(contact.status() != Contact.Status.ACTIVE, () -> StateMoved.slip("problem.contact-withdrawn"));
     }
 
     @Override
@@ -136,7 +148,9 @@ class CorrectableContacts implements Correctable<Contact> {
         TaskForms.Handed form = forms.getObject()
                 .blank("record-contact", FormPrefill.of(data.removeNulls()), contact.id())
                 .showing(List.of("purpose"));
-        return person == null ? form.offering(form.schema().without("name", "position", "mail", "phone", CONSENTED)) : form;
+        return person == null
+                ? form.offering(form.schema().without("name", "position", "mail", "phone", CONSENTED))
+                : form;
     }
 
     @Override
@@ -144,18 +158,25 @@ class CorrectableContacts implements Correctable<Contact> {
         RecordContactForm form = input.validate(RecordContactForm.class, this::errors);
         ContactPerson before = Objects.requireNonNull(contact.person());
         if (!before.mail().equalsIgnoreCase(form.person().mail())) {
-            UUID replacement = recording.add(contact.organisation(), form, contact.textVersion(), contact.controller()).id();
+            UUID replacement = recording
+                    .add(contact.organisation(), form, contact.textVersion(), contact.controller())
+                    .id();
             annul(contact, grounds, replacement);
             return replacement;
         }
-        if (before.equals(form.person()) && contact.obtained() == form.obtained() && contact.consentedOn().equals(form.consentedOn())) {
+        if (before.equals(form.person())
+                && contact.obtained() == form.obtained()
+                && contact.consentedOn().equals(form.consentedOn())) {
             throw StateMoved.slip("problem.record-unchanged");
         }
         SealedValues values = form.person().seal();
         table.correct(contact.id(), form.obtained(), form.consentedOn(), values);
         trail.record(entry(CORRECTED, contact)
                 .changed("obtained", contact.obtained().name(), form.obtained().name())
-                .changed("consentedOn", contact.consentedOn().toString(), form.consentedOn().toString())
+                .changed(
+                        "consentedOn",
+                        contact.consentedOn().toString(),
+                        form.consentedOn().toString())
                 .with("commitment", values.commitment())
                 .with("grounds", grounds));
         return contact.id();

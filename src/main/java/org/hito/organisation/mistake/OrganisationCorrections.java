@@ -47,7 +47,16 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
     private final TaskForms forms;
     private final Trail trail;
 
-    OrganisationCorrections(Organisations organisations, OrganisationRows rows, OrganisationDependents dependents, ChangeOrganisation change, DropEnrolment enrolments, KeptActors actors, Annulments annulments, TaskForms forms, Trail trail) {
+    OrganisationCorrections(
+            Organisations organisations,
+            OrganisationRows rows,
+            OrganisationDependents dependents,
+            ChangeOrganisation change,
+            DropEnrolment enrolments,
+            KeptActors actors,
+            Annulments annulments,
+            TaskForms forms,
+            Trail trail) {
         this.organisations = organisations;
         this.rows = rows;
         this.dependents = dependents;

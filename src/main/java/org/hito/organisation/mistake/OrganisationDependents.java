@@ -36,7 +36,14 @@ class OrganisationDependents {
     private final MessageSource messages;
     private final CaseHolds holds;
 
-    OrganisationDependents(JdbcClient jdbc, RecordTypes types, AnyRecords records, ObjectProvider<OrganisationUses> uses, TeamAccess team, MessageSource messages, CaseHolds holds) {
+    OrganisationDependents(
+            JdbcClient jdbc,
+            RecordTypes types,
+            AnyRecords records,
+            ObjectProvider<OrganisationUses> uses,
+            TeamAccess team,
+            MessageSource messages,
+            CaseHolds holds) {
         this.jdbc = jdbc;
         this.types = types;
         this.records = records;

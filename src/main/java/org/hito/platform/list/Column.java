@@ -23,12 +23,25 @@ public final class Column<T> {
     Function<T, String> currency = row -> "";
     Predicate<T> late = row -> false;
     String currencySql = "''";
-    @Nullable String sql;
-    @Nullable String labelPrefix;
-    @Nullable String fragment;
-    @Nullable String absent;
-    @Nullable String filter;
-    @Nullable Column<T> parent;
+
+    @Nullable
+    String sql;
+
+    @Nullable
+    String labelPrefix;
+
+    @Nullable
+    String fragment;
+
+    @Nullable
+    String absent;
+
+    @Nullable
+    String filter;
+
+    @Nullable
+    Column<T> parent;
+
     boolean title;
     boolean onPage = true;
     boolean exported = true;
@@ -169,7 +182,8 @@ public final class Column<T> {
     }
 
     String requiredSql() {
-        return Objects.requireNonNull(sql, () -> "Column " + name + " needs sql(...) to be searched, filtered or summed");
+        return Objects.requireNonNull(
+                sql, () -> "Column " + name + " needs sql(...) to be searched, filtered or summed");
     }
 
     /** Null for an absent value. */

@@ -2,7 +2,6 @@ package org.hito.platform.list;
 
 import java.util.List;
 import org.hito.platform.PageOf;
-import org.hito.platform.list.ListQuery.Sort;
 import org.jspecify.annotations.Nullable;
 
 /** Supplies the rows of a list. Whoever creates a source has checked that the user may read all of its rows. */

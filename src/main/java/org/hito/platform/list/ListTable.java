@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.hito.platform.list.ListQuery.Sort;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the headings and the rows of a list's table. */
@@ -42,7 +41,8 @@ final class ListTable<T> {
             String path = list.canSort(column)
                     ? url.sortedBy(new ListQuery.Sort<>(column, descendingNext).parameter())
                     : null;
-            all.add(new ListView.Heading(headings.get(all.size()), !all.isEmpty() && column.type.isNumeric(), path, order));
+            all.add(new ListView.Heading(
+                    headings.get(all.size()), !all.isEmpty() && column.type.isNumeric(), path, order));
         }
         return all;
     }

@@ -55,7 +55,8 @@ public record ListView<T>(
      * @param kept parameters of the page that the form does not edit
      * @param active how many filters are set
      */
-    public record Form(List<Field> fields, Map<String, List<String>> kept, int active, String action, String clearPath) {}
+    public record Form(
+            List<Field> fields, Map<String, List<String>> kept, int active, String action, String clearPath) {}
 
     /** @param control the type of the input, or {@code select} */
     public record Field(String name, String label, String control, String value, List<Option> options) {}

@@ -6,7 +6,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.record.RecordType;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.PageOf;
 import org.hito.platform.PastMoment;
@@ -37,7 +36,11 @@ public class Lists {
     private final CommunityProfile community;
     private final ObjectProvider<ListedRecords> records;
 
-    Lists(HttpServletRequest request, ListFormat format, CommunityProfile community, ObjectProvider<ListedRecords> records) {
+    Lists(
+            HttpServletRequest request,
+            ListFormat format,
+            CommunityProfile community,
+            ObjectProvider<ListedRecords> records) {
         this.request = request;
         this.format = format;
         this.community = community;

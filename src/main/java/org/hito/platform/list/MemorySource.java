@@ -11,7 +11,6 @@ import org.hito.platform.Cursor;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.SearchWords;
-import org.hito.platform.list.ListQuery.Sort;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 
@@ -89,7 +88,8 @@ final class MemorySource<T> extends ListSource<T> {
         Comparator<Object> ascending = column.type == ColumnType.TEXT
                 ? Comparator.comparing(query.text(), Collator.getInstance(LocaleContextHolder.getLocale()))
                 : MemorySource::compare;
-        Comparator<@Nullable Object> values = Comparator.nullsLast(sort.descending() ? ascending.reversed() : ascending);
+        Comparator<@Nullable Object> values =
+                Comparator.nullsLast(sort.descending() ? ascending.reversed() : ascending);
         return (one, other) -> values.compare(column.value.apply(one), column.value.apply(other));
     }
 

@@ -32,8 +32,13 @@ public final class RecordList<T> {
     ListView.Empty empty = new ListView.Empty(null, "list.none", null);
     Predicate<T> selectable = row -> true;
     Predicate<T> exportedRows = row -> true;
-    @Nullable Function<T, ? extends @Nullable Object> id;
-    @Nullable RecordType recordType;
+
+    @Nullable
+    Function<T, ? extends @Nullable Object> id;
+
+    @Nullable
+    RecordType recordType;
+
     boolean writable;
     boolean exported = true;
 
@@ -86,7 +91,8 @@ public final class RecordList<T> {
     }
 
     /** Shows the text {@code <Type>.<CONSTANT>}, and sorts in the order of the constants. */
-    public Column<T> label(String column, Class<? extends Enum<?>> type, Function<T, ? extends @Nullable Object> value) {
+    public Column<T> label(
+            String column, Class<? extends Enum<?>> type, Function<T, ? extends @Nullable Object> value) {
         Column<T> added = column(column, ColumnType.LABEL, value);
         added.constants = List.of(type.getEnumConstants());
         return added;
@@ -120,7 +126,8 @@ public final class RecordList<T> {
      *
      * @param initiative null for a list across initiatives
      */
-    public RecordList<T> records(String type, @Nullable UUID initiative, Function<T, ? extends @Nullable Object> rowId) {
+    public RecordList<T> records(
+            String type, @Nullable UUID initiative, Function<T, ? extends @Nullable Object> rowId) {
         recordType = new RecordType(type, initiative);
         return ids(rowId);
     }

@@ -64,8 +64,8 @@ public final class SortKey {
                     case DATE -> date("coalesce(" + sql + ", DATE '2000-01-01')");
                     case TIME -> time("coalesce(" + sql + ", to_timestamp(0))");
                     case FLAG -> number("coalesce(" + sql + "::int, 0)");
-                    case LABEL, STATUS -> number("coalesce(array_position(%s, %s::text), 0)"
-                            .formatted(array(column.constants), sql));
+                    case LABEL, STATUS ->
+                        number("coalesce(array_position(%s, %s::text), 0)".formatted(array(column.constants), sql));
                 };
         return List.of(number("(" + sql + (descending ? " IS NOT NULL" : " IS NULL") + ")::int"), value);
     }

@@ -31,7 +31,11 @@ public class Past {
     private final TransactionTemplate reading;
     private final TransactionTemplate aside;
 
-    Past(JdbcClient jdbc, Moments moments, PlatformTransactionManager transactions, ObjectProvider<AnnulledRecords> annulled) {
+    Past(
+            JdbcClient jdbc,
+            Moments moments,
+            PlatformTransactionManager transactions,
+            ObjectProvider<AnnulledRecords> annulled) {
         this.annulled = annulled;
         this.jdbc = jdbc;
         this.moments = moments;

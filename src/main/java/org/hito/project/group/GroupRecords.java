@@ -61,7 +61,8 @@ class GroupRecords implements RecordDeclaration {
                 .titledBy("it.theme")
                 .shownOn("/groups/{it.id}")
                 .listedOn("/initiatives/{it.initiative}/groups")
-                .readableBy(row -> access.seesWorkOf(row.initiative()) || groups.groupsOf(actor.person()).contains(row.id()))
+                .readableBy(row -> access.seesWorkOf(row.initiative())
+                        || groups.groupsOf(actor.person()).contains(row.id()))
                 .writableBy(row -> access.permissionToFormGroups(row.initiative()))
                 .parts("project_group_member");
     }

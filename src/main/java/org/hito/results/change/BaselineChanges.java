@@ -40,7 +40,11 @@ public class BaselineChanges {
 
     /** Whether the council was ever asked about the indicator. */
     boolean exist(UUID indicator) {
-        return !jdbc.sql(SELECT + "WHERE indicator = ?").param(indicator).query(ROW).list().isEmpty();
+        return !jdbc.sql(SELECT + "WHERE indicator = ?")
+                .param(indicator)
+                .query(ROW)
+                .list()
+                .isEmpty();
     }
 
     Optional<BaselineChange> ofItem(UUID item) {

@@ -51,7 +51,14 @@ class IndicatorRegister {
     private final TeamAccess team;
     private final CommunityCalendar calendar;
 
-    IndicatorRegister(Indicators indicators, Measurements measurements, LateMeasurements late, BaselineChanges proposals, Responsible responsible, TeamAccess team, CommunityCalendar calendar) {
+    IndicatorRegister(
+            Indicators indicators,
+            Measurements measurements,
+            LateMeasurements late,
+            BaselineChanges proposals,
+            Responsible responsible,
+            TeamAccess team,
+            CommunityCalendar calendar) {
         this.indicators = indicators;
         this.measurements = measurements;
         this.late = late;
@@ -69,8 +76,20 @@ class IndicatorRegister {
                 .shownOn("/indicators/{it.id}")
                 .listedOn("/initiatives/{it.initiative}/results")
                 .writableBy(row -> team.permission(row.initiative()))
-                .form("define-indicator", "subject", NAME, UNIT, "direction", "area", "level", "source", RESPONSIBLE, "frequency", TARGETS)
-                .prefilledBy(row -> new FormPrefill(null, Map.of("team", Responsible.options(responsible.of(row.initiative())))))
+                .form(
+                        "define-indicator",
+                        "subject",
+                        NAME,
+                        UNIT,
+                        "direction",
+                        "area",
+                        "level",
+                        "source",
+                        RESPONSIBLE,
+                        "frequency",
+                        TARGETS)
+                .prefilledBy(row ->
+                        new FormPrefill(null, Map.of("team", Responsible.options(responsible.of(row.initiative())))))
                 .beforeShow(this::show)
                 .checkedBy(this::check)
                 .beforeSave(this::prepare)
@@ -103,10 +122,13 @@ class IndicatorRegister {
         answers.text(NAME)
                 .filter(it -> !PlainName.of(it).equals(PlainName.of(indicator.name())))
                 .ifPresent(it -> errors.addAll(indicators.nameTaken(row.initiative(), it)));
-        List<LocalDate> stored = indicator.running().targets().stream().map(Target::by).toList();
+        List<LocalDate> stored =
+                indicator.running().targets().stream().map(Target::by).toList();
         Baseline baseline = indicator.baseline();
         if (baseline != null
-                && !answers.rows(TARGETS).stream().flatMap(it -> it.day("by").stream()).allMatch(stored::contains)) {
+                && !answers.rows(TARGETS).stream()
+                        .flatMap(it -> it.day("by").stream())
+                        .allMatch(stored::contains)) {
             errors.addAll(TargetDays.after(baseline.on(), answers));
         }
         return errors;
@@ -119,7 +141,8 @@ class IndicatorRegister {
                 .findFirst()
                 .ifPresent(it -> columns.put(RESPONSIBLE, it.id().toString()));
         boolean otherMeaning = Stream.of("subject", UNIT, "direction")
-                .anyMatch(it -> columns.has(it) && !row.text(it).equals(columns.path(it).asString("")));
+                .anyMatch(it ->
+                        columns.has(it) && !row.text(it).equals(columns.path(it).asString("")));
         boolean otherPastTargets = columns.has(TARGETS)
                 && !until(calendar.today(), indicator.running().targets())
                         .equals(until(calendar.today(), targets(columns.path(TARGETS))));
@@ -134,7 +157,9 @@ class IndicatorRegister {
     private boolean saveTargets(StoredRow row, ObjectNode columns) {
         JsonNode sent = columns.remove(TARGETS);
         Indicator indicator = indicators.seen(row.id());
-        if (sent == null || until(LocalDate.MAX, targets(sent)).equals(until(LocalDate.MAX, indicator.running().targets()))) {
+        if (sent == null
+                || until(LocalDate.MAX, targets(sent))
+                        .equals(until(LocalDate.MAX, indicator.running().targets()))) {
             return false;
         }
         indicators.replaceTargets(indicator, targets(sent));
@@ -158,7 +183,9 @@ class IndicatorRegister {
 
     private static List<Target> targets(JsonNode rows) {
         return rows.valueStream()
-                .map(it -> new Target(it.path("value").decimalValue(), LocalDate.parse(it.path("by").asString())))
+                .map(it -> new Target(
+                        it.path("value").decimalValue(),
+                        LocalDate.parse(it.path("by").asString())))
                 .toList();
     }
 

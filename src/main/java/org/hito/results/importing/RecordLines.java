@@ -36,7 +36,8 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.SentLin
      * @param others unknown keys
      */
     public record SentLines(
-            @Verbatim @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+            @Verbatim @Nullable String text,
+            @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
             implements ExtraKeys {}
 
     /** @param recorded does not count values that were already stored or that the text repeats */

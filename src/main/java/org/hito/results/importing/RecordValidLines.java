@@ -34,7 +34,8 @@ public class RecordValidLines implements InputCommand<TextImport, RecordValidLin
 
     /** @param others unknown keys */
     public record SentText(
-            @Verbatim @Nullable String text, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
+            @Verbatim @Nullable String text,
+            @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
             implements ExtraKeys {}
 
     /** @param left the invalid lines below their headings; empty if all lines were recorded */

@@ -43,7 +43,8 @@ class AdoptScheduled {
             IndicatorTrail trail,
             CurrentActor currentActor,
             TransactionTemplate transaction,
-            Clock clock, Annulments annulments) {
+            Clock clock,
+            Annulments annulments) {
         this.entries = entries;
         this.initiatives = initiatives;
         this.responsible = responsible;

@@ -61,7 +61,8 @@ public class DefineIndicator implements FormCommand<Initiative, Indicator>, Subj
             CommunityCalendar calendar,
             Clock clock,
             JsonMapper json,
-            InitiativeAccess initiatives, Indicators indicators) {
+            InitiativeAccess initiatives,
+            Indicators indicators) {
         this.access = access;
         this.responsible = responsible;
         this.table = table;

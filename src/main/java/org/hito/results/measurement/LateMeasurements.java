@@ -41,7 +41,8 @@ public class LateMeasurements {
             Processes processes,
             CommunityCalendar calendar,
             LateTable table,
-            MeasurementSchedule schedule, Initiatives initiatives) {
+            MeasurementSchedule schedule,
+            Initiatives initiatives) {
         this.indicators = indicators;
         this.measurements = measurements;
         this.processes = processes;
@@ -83,7 +84,10 @@ public class LateMeasurements {
 
     private void askIfLate(Indicator it, LocalDate due) {
         if (calendar.past(due) && table.add(it.id(), due)) {
-            processes.start(PROCESS, it.id().toString(), Map.of("initiativeId", it.initiative().toString()));
+            processes.start(
+                    PROCESS,
+                    it.id().toString(),
+                    Map.of("initiativeId", it.initiative().toString()));
         }
     }
 

@@ -39,7 +39,14 @@ class MeasurementRegister {
     private final CommunityCalendar calendar;
     private final Clock clock;
 
-    MeasurementRegister(Indicators indicators, Measurements measurements, MeasurementDoubts doubts, LateMeasurements late, TeamAccess team, CommunityCalendar calendar, Clock clock) {
+    MeasurementRegister(
+            Indicators indicators,
+            Measurements measurements,
+            MeasurementDoubts doubts,
+            LateMeasurements late,
+            TeamAccess team,
+            CommunityCalendar calendar,
+            Clock clock) {
         this.indicators = indicators;
         this.measurements = measurements;
         this.doubts = doubts;
@@ -63,8 +70,10 @@ class MeasurementRegister {
                 .writableBy(row -> team.permission(row.initiative()))
                 .form("record-initiative-measurement", INDICATOR, "value", "day=on_day", "source", "evidence")
                 .prefilledBy(row -> new FormPrefill(
-                        null, Map.of("indicators", RecordInitiativeMeasurement.options(indicators.all(row.initiative())))))
-                .adjustedBy((row, form) -> RecordInitiativeMeasurement.withUnits(form, indicators.all(row.initiative())))
+                        null,
+                        Map.of("indicators", RecordInitiativeMeasurement.options(indicators.all(row.initiative())))))
+                .adjustedBy(
+                        (row, form) -> RecordInitiativeMeasurement.withUnits(form, indicators.all(row.initiative())))
                 .checkedBy(this::check)
                 .lockedBy(row -> indicators.locked(row.id(INDICATOR)))
                 .beforeSave(this::prepare)
@@ -99,7 +108,8 @@ class MeasurementRegister {
         if (recorded.stream().anyMatch(it -> row.id().equals(it.corrects()))) {
             throw StateMoved.slip("problem.measurement-replaced");
         }
-        Indicator indicator = indicators.locked(UUID.fromString(columns.path(INDICATOR).asString()));
+        Indicator indicator =
+                indicators.locked(UUID.fromString(columns.path(INDICATOR).asString()));
         boolean otherIndicator = !indicator.id().equals(row.id(INDICATOR));
         int series = series(row, indicator).number();
         LocalDate day = LocalDate.parse(columns.path("on_day").asString());
@@ -115,7 +125,9 @@ class MeasurementRegister {
         }
         // Of two measurements of one day, the one that was recorded last counts.
         if (isMoved(row, indicator.id().toString(), day.toString())
-                && recorded.stream().anyMatch(it -> it.indicator().equals(indicator.id()) && it.on().equals(day))) {
+                && recorded.stream()
+                        .anyMatch(it ->
+                                it.indicator().equals(indicator.id()) && it.on().equals(day))) {
             columns.put("recorded_at", clock.instant().toString());
         }
     }

@@ -68,7 +68,8 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
             Clock clock,
             JsonMapper json,
             TeamAccess access,
-            Indicators indicators, MeasurementDoubts doubts) {
+            Indicators indicators,
+            MeasurementDoubts doubts) {
         this.measurements = measurements;
         this.corrections = corrections;
         this.late = late;

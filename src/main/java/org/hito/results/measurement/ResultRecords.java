@@ -90,7 +90,10 @@ class ResultRecords implements RecordDeclaration {
                 .with(indicatorEvents(), measurementEvents())
                 .amendable(INDICATOR, "results.indicator-corrected", "results.indicator-annulled")
                 .amendable(new Amendable(
-                        MEASUREMENT, "results_measurement", "results.measurement-amended", "results.measurement-annulled"))
+                        MEASUREMENT,
+                        "results_measurement",
+                        "results.measurement-amended",
+                        "results.measurement-annulled"))
                 .processes(READERS, "indicator-measurement")
                 .ownedBy("initiative")
                 .referencesOrganisation("results_firm_value.organisation")

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param id of a measurement; null for a baseline
  * @param kind what it is
  */
-public record ToldValue(@Nullable UUID id, Kind kind, LocalDate on, BigDecimal value, String source, List<String> evidence) {
+public record ToldValue(
+        @Nullable UUID id, Kind kind, LocalDate on, BigDecimal value, String source, List<String> evidence) {
 
     /** EARLIER was measured from the baseline before, although another one held on that day already. */
     public enum Kind {

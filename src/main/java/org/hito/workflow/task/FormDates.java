@@ -63,7 +63,8 @@ class FormDates {
                                 .contains(it.day().toString()))
                 .filter(it -> !"true".equals(it.field().properties().get(HISTORICAL)))
                 .flatMap(it -> {
-                    Boolean historical = standard.get(new FieldKey(schema.id(), it.field().key()));
+                    Boolean historical =
+                            standard.get(new FieldKey(schema.id(), it.field().key()));
                     return Boolean.TRUE.equals(historical)
                             ? Stream.empty()
                             : Stream.of(new Entered(it.path(), it.day(), historical != null));

@@ -34,7 +34,8 @@ public class FormSubmission {
     private final CommunityCalendar calendar;
     private final FormDates dates;
 
-    FormSubmission(Documents documents, InputChecks checks, JsonMapper json, CommunityCalendar calendar, FormDates dates) {
+    FormSubmission(
+            Documents documents, InputChecks checks, JsonMapper json, CommunityCalendar calendar, FormDates dates) {
         this.documents = documents;
         this.checks = checks;
         this.json = json;
@@ -130,9 +131,12 @@ public class FormSubmission {
         return outcome.documents().isEmpty() || initiative == null
                 ? Map.of()
                 : documents
-                        .views(initiative, outcome.documents().stream().map(it -> it.id()).toList())
+                        .views(
+                                initiative,
+                                outcome.documents().stream().map(it -> it.id()).toList())
                         .stream()
-                        .filter(it -> !it.withdrawn() || String.valueOf(initial).contains(it.id().toString()))
+                        .filter(it -> !it.withdrawn()
+                                || String.valueOf(initial).contains(it.id().toString()))
                         .collect(Collectors.toMap(it -> it.id().toString(), it -> it.sha256()));
     }
 }

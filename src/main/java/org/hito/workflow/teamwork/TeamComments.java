@@ -33,7 +33,13 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
     private final Team team;
     private final CurrentActor actor;
 
-    TeamComments(List<Commentable> kinds, TeamCommentTable table, Colleagues colleagues, RecordAccess access, Team team, CurrentActor actor) {
+    TeamComments(
+            List<Commentable> kinds,
+            TeamCommentTable table,
+            Colleagues colleagues,
+            RecordAccess access,
+            Team team,
+            CurrentActor actor) {
         this.kinds = kinds;
         this.table = table;
         this.colleagues = colleagues;

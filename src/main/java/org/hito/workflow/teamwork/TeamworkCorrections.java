@@ -22,7 +22,14 @@ public class TeamworkCorrections {
     private final Notices notices;
     private final CurrentActor actor;
 
-    TeamworkCorrections(Todos todos, TodoTable table, TeamComments comments, TeamCommentTable commentTable, Colleagues colleagues, Notices notices, CurrentActor actor) {
+    TeamworkCorrections(
+            Todos todos,
+            TodoTable table,
+            TeamComments comments,
+            TeamCommentTable commentTable,
+            Colleagues colleagues,
+            Notices notices,
+            CurrentActor actor) {
         this.todos = todos;
         this.table = table;
         this.comments = comments;
@@ -46,7 +53,8 @@ public class TeamworkCorrections {
         if (todo.filter(it -> it.assignee().equals(formerAssignee)).isEmpty()) {
             notices.withdraw("/todos/" + id);
             todo.filter(it -> !it.done())
-                    .ifPresent(it -> colleagues.send("todo.assigned", it.initiative(), Set.of(it.assignee()), it.title(), it.path()));
+                    .ifPresent(it -> colleagues.send(
+                            "todo.assigned", it.initiative(), Set.of(it.assignee()), it.title(), it.path()));
         }
     }
 
@@ -58,7 +66,8 @@ public class TeamworkCorrections {
 
     /** Nobody changes what another person has written. */
     public Permission commentCorrection(UUID author) {
-        return Permission.granted().unless(!author.equals(actor.person()), () -> new NotAllowed("problem.comment-not-yours"));
+        return Permission.granted()
+                .unless(!author.equals(actor.person()), () -> new NotAllowed("problem.comment-not-yours"));
     }
 
     /** Withdraws the notices of a conversation whose last comment was annulled. */

@@ -98,8 +98,13 @@ class InitiativeMistakesTest {
         correct(200, director, "name", name);
 
         assertThat(name()).isEqualTo(name);
-        assertThat(api.get(director, "/api" + page + "?at=" + earlier).path("name").asString()).isEqualTo(before);
-        assertThat(frozen.of(stage.initiative()).get(0).content()).contains(before).doesNotContain(name);
+        assertThat(api.get(director, "/api" + page + "?at=" + earlier)
+                        .path("name")
+                        .asString())
+                .isEqualTo(before);
+        assertThat(frozen.of(stage.initiative()).get(0).content())
+                .contains(before)
+                .doesNotContain(name);
         assertThat(api.get(director, "/api/search?q=" + name).toString()).contains(page);
         assertThat(api.page(director, page + "/history")).contains(before, name);
     }
@@ -116,7 +121,8 @@ class InitiativeMistakesTest {
         assertThat(recall(200, director, round).path("status").asString()).isEqualTo("WITHDRAWN");
 
         recall(409, director, round);
-        assertThat(scene.initiative(stage).milestone(Phase.MOBILISATION).status()).isEqualTo(MilestoneStatus.PENDING);
+        assertThat(scene.initiative(stage).milestone(Phase.MOBILISATION).status())
+                .isEqualTo(MilestoneStatus.PENDING);
         assertThat(api.get(chair, "/api/notices").toString()).contains(round, "Ya no hace falta votar");
         assertThat(api.page(director, page + "/history")).contains("retiró el envío 1");
         api.page(director, page);
@@ -134,7 +140,8 @@ class InitiativeMistakesTest {
         recall(200, director, round);
 
         assertThat(api.get(director, "/api" + round).path("status").asString()).isEqualTo("WITHDRAWN");
-        assertThat(api.get(scene.chair(stage), "/api/sessions/" + session).toString()).contains("LEFT_OUT");
+        assertThat(api.get(scene.chair(stage), "/api/sessions/" + session).toString())
+                .contains("LEFT_OUT");
         api.page(scene.chair(stage), "/sessions/" + session);
         assertThat(records.on("/sessions/" + session)).isEmpty();
         nothingDiffersFromTheAuditLog();
@@ -198,11 +205,18 @@ class InitiativeMistakesTest {
         api.call(200, director, "POST /api" + record + "/annul", GROUNDS);
 
         assertThat(scene.waiting(stage)).isEmpty();
-        assertThat(jdbc.sql("SELECT id_ FROM act_ru_execution WHERE business_key_ = ?").param(id).query().listOfRows()).isEmpty();
+        assertThat(jdbc.sql("SELECT id_ FROM act_ru_execution WHERE business_key_ = ?")
+                        .param(id)
+                        .query()
+                        .listOfRows())
+                .isEmpty();
         for (UUID reader : List.of(director, auditor)) {
             String list = "/api/initiatives?q=" + name();
             assertThat(api.get(reader, list).path("items")).isEmpty();
-            assertThat(api.get(reader, list + "&annulled=true").at("/items/0/annulled").asBoolean()).isTrue();
+            assertThat(api.get(reader, list + "&annulled=true")
+                            .at("/items/0/annulled")
+                            .asBoolean())
+                    .isTrue();
             assertThat(api.get(reader, "/api/search?q=" + name()).toString()).doesNotContain(id);
             assertThat(api.page(reader, page)).contains("Anulada");
             assertIsInNoReport(reader);
@@ -258,7 +272,8 @@ class InitiativeMistakesTest {
 
     private void submitAgainAndApprove() {
         assertThat(scene.waiting(stage)).containsExactly("answer-remarks");
-        assertThat(api.page(director, "/tasks/" + scene.open(stage).get(0).id())).contains("El envío se retiró");
+        assertThat(api.page(director, "/tasks/" + scene.open(stage).get(0).id()))
+                .contains("El envío se retiró");
         scene.work(stage, data -> data.putArray("reopen").add("formulate-hypothesis"));
         scene.workUntilNothingWaits(stage);
         assertThat(scene.openRound(stage).item().submission()).isEqualTo(2);
@@ -278,7 +293,8 @@ class InitiativeMistakesTest {
                 "Correo",
                 List.of(item.id()),
                 List.of());
-        return scene.as(scene.chair(stage), () -> beans.getBean(ConveneSession.class).execute(plan));
+        return scene.as(
+                scene.chair(stage), () -> beans.getBean(ConveneSession.class).execute(plan));
     }
 
     /** Moves the clock, and returns the day that has ended. */

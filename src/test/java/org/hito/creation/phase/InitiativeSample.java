@@ -26,10 +26,14 @@ class InitiativeSample implements RecordSample {
         CreationScene creation = scene.bean(CreationScene.class);
         Supplier<String> enter = () -> creation.as(scene.stage.director(), () -> {
             TaskForms.Handed form = creation.inTransaction(() -> commands.form(RegisterInitiativeStart.class, null));
-            ObjectNode data = new SchemaClient("").answer(form.schema(), form.initial()).put("name", "Cacao de ensayo");
-            return commands.submit(RegisterInitiativeStart.class, (UUID) null, data).id().toString();
+            ObjectNode data =
+                    new SchemaClient("").answer(form.schema(), form.initial()).put("name", "Cacao de ensayo");
+            return commands.submit(RegisterInitiativeStart.class, (UUID) null, data)
+                    .id()
+                    .toString();
         });
-        return new Mistake(enter, Map.of("name", "Cacao fino"), id -> "/initiatives/" + id, "Cacao de ensayo", "Cacao fino");
+        return new Mistake(
+                enter, Map.of("name", "Cacao fino"), id -> "/initiatives/" + id, "Cacao de ensayo", "Cacao fino");
     }
 
     @Override

@@ -18,12 +18,25 @@ class MarketStepSample implements RecordSample {
     @Override
     public Mistake prepare(MoneyScene scene) {
         Map<String, Object> step = Map.of(
-                "firm", scene.firm("Café"), "market", "EC", "stage", "REGULAR", "reachedOn", scene.today, "evidence", "Factura", "helped", "NOTHING");
-        Function<Map<String, Object>, String> enter = it -> scene.submit(201, scene.path() + "/markets", it).path("id").asString();
+                "firm",
+                scene.firm("Café"),
+                "market",
+                "EC",
+                "stage",
+                "REGULAR",
+                "reachedOn",
+                scene.today,
+                "evidence",
+                "Factura",
+                "helped",
+                "NOTHING");
+        Function<Map<String, Object>, String> enter = it ->
+                scene.submit(201, scene.path() + "/markets", it).path("id").asString();
         Map<String, Object> other = new HashMap<>(step);
         other.put("market", "MX");
         var unused = enter.apply(other);
-        return new Mistake(() -> enter.apply(step), Map.of("market", "PE"), id -> scene.path() + "/markets", "Ecuador", "Perú");
+        return new Mistake(
+                () -> enter.apply(step), Map.of("market", "PE"), id -> scene.path() + "/markets", "Ecuador", "Perú");
     }
 
     @Override

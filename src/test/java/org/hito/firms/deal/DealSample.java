@@ -16,11 +16,33 @@ class DealSample implements RecordSample {
     @Override
     public Mistake prepare(MoneyScene scene) {
         Map<String, Object> data = Map.of(
-                "channel", "DIRECTORY", "seller", scene.firm("Telares"), "buyer", "Almacenes Sur", "what", "Telas de lino",
-                "amount", 9000, "currency", "USD", "day", scene.today);
+                "channel",
+                "DIRECTORY",
+                "seller",
+                scene.firm("Telares"),
+                "buyer",
+                "Almacenes Sur",
+                "what",
+                "Telas de lino",
+                "amount",
+                9000,
+                "currency",
+                "USD",
+                "day",
+                scene.today);
         return new Mistake(
-                () -> scene.submit(201, scene.path() + "/deals", data).path("id").asString(),
-                Map.of("seller", scene.firm("Hilos"), "buyer", "Almacenes Norte", "what", "Telas de seda", "amount", 900.5),
+                () -> scene.submit(201, scene.path() + "/deals", data)
+                        .path("id")
+                        .asString(),
+                Map.of(
+                        "seller",
+                        scene.firm("Hilos"),
+                        "buyer",
+                        "Almacenes Norte",
+                        "what",
+                        "Telas de seda",
+                        "amount",
+                        900.5),
                 id -> "/initiatives/" + scene.stage.initiative() + "/deals",
                 "Telas de lino",
                 "Telas de seda");

@@ -18,7 +18,11 @@ public class EventSample implements RecordSample {
         scene.firm("Telares");
         scene.firm("Hilos");
         return new Mistake(
-                () -> convene(scene), Map.of("name", "Feria caribe", "kind", "TRADE_MISSION"), id -> "/encounters/" + id, "Feria andina", "Feria caribe");
+                () -> convene(scene),
+                Map.of("name", "Feria caribe", "kind", "TRADE_MISSION"),
+                id -> "/encounters/" + id,
+                "Feria andina",
+                "Feria caribe");
     }
 
     @Override
@@ -29,8 +33,20 @@ public class EventSample implements RecordSample {
     /** An event of today, to which all firms are invited. */
     public static String convene(MoneyScene scene) {
         Map<String, Object> data = Map.of(
-                "kind", "FAIR", "name", "Feria andina", "purpose", "Vender", "firstDay", scene.today,
-                "place", "Plaza", "agenda", "Citas", "guests", "ALL");
+                "kind",
+                "FAIR",
+                "name",
+                "Feria andina",
+                "purpose",
+                "Vender",
+                "firstDay",
+                scene.today,
+                "place",
+                "Plaza",
+                "agenda",
+                "Citas",
+                "guests",
+                "ALL");
         return scene.submit(201, scene.path() + "/encounters", data).path("id").asString();
     }
 }

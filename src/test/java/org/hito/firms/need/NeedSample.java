@@ -17,13 +17,25 @@ class NeedSample implements RecordSample {
     @Override
     public Mistake prepare(MoneyScene scene) {
         Map<String, Object> need = Map.of(
-                "firm", scene.firm("Telares"), "what", "Vender en Panamá", "area", "MARKETS", "source", "VISIT", "saidOn", scene.today);
+                "firm",
+                scene.firm("Telares"),
+                "what",
+                "Vender en Panamá",
+                "area",
+                "MARKETS",
+                "source",
+                "VISIT",
+                "saidOn",
+                scene.today);
         Supplier<String> enter = () -> {
-            String id = scene.submit(201, scene.path() + "/needs", need).path("id").asString();
-            scene.submit(200, "/api/needs/" + id + "/answer", Map.of("answer", "NOTHING", "words", "Lo hace la Cámara"));
+            String id =
+                    scene.submit(201, scene.path() + "/needs", need).path("id").asString();
+            scene.submit(
+                    200, "/api/needs/" + id + "/answer", Map.of("answer", "NOTHING", "words", "Lo hace la Cámara"));
             return id;
         };
-        Map<String, Object> correction = Map.of("firm", scene.firm("Hilos"), "what", "Vender en Chile", "saidOn", scene.today.minusDays(3));
+        Map<String, Object> correction =
+                Map.of("firm", scene.firm("Hilos"), "what", "Vender en Chile", "saidOn", scene.today.minusDays(3));
         return new Mistake(enter, correction, id -> "/needs/" + id, "Vender en Panamá", "Vender en Chile");
     }
 

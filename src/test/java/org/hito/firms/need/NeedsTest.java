@@ -119,7 +119,11 @@ class NeedsTest {
         List<String> corrected = JsonPath.read(first, "$.items[?(@.what == 'Credito')].id");
 
         send(200, stage, post("/api/records/need/" + annulled.get(0) + "/annul"), "{\"grounds\":\"Repetida\"}");
-        send(200, stage, post("/api/records/need/" + corrected.get(0) + "/correct"), "{\"data\":{\"what\":\"Crédito\"},\"grounds\":\"Errata\"}");
+        send(
+                200,
+                stage,
+                post("/api/records/need/" + corrected.get(0) + "/correct"),
+                "{\"data\":{\"what\":\"Crédito\"},\"grounds\":\"Errata\"}");
         tell(stage, form);
         assertThat(ids(send(200, stage, get(all), null))).isEqualTo(corrected);
 

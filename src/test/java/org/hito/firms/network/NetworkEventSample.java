@@ -17,7 +17,8 @@ class NetworkEventSample implements RecordSample {
     public Mistake prepare(MoneyScene scene) {
         List<String> firms = List.of(scene.firm("Telares"), scene.firm("Hilos"));
         String network = "/networks/" + NetworkSample.found(scene, firms);
-        Map<String, Object> data = Map.of("kind", "PURCHASE", "day", scene.today, "firms", firms, "words", "Compraron cobre", "amount", 9000);
+        Map<String, Object> data = Map.of(
+                "kind", "PURCHASE", "day", scene.today, "firms", firms, "words", "Compraron cobre", "amount", 9000);
         return new Mistake(
                 () -> record(scene, "/api" + network, data),
                 Map.of("words", "Compraron estaño", "amount", 900, "day", scene.today.minusDays(2)),

@@ -17,7 +17,11 @@ class NetworkSample implements RecordSample {
     public Mistake prepare(MoneyScene scene) {
         List<String> firms = List.of(scene.firm("Telares"), scene.firm("Hilos"));
         return new Mistake(
-                () -> found(scene, firms), Map.of("name", "Red del Norte"), id -> "/networks/" + id, "Red del Oriente", "Red del Norte");
+                () -> found(scene, firms),
+                Map.of("name", "Red del Norte"),
+                id -> "/networks/" + id,
+                "Red del Oriente",
+                "Red del Norte");
     }
 
     @Override
@@ -27,7 +31,16 @@ class NetworkSample implements RecordSample {
 
     static String found(MoneyScene scene, List<String> firms) {
         Map<String, Object> data = Map.of(
-                "name", "Red del Oriente", "purpose", "Comprar", "foundedOn", scene.today.minusDays(30), "firms", firms, "rules", "Un voto");
+                "name",
+                "Red del Oriente",
+                "purpose",
+                "Comprar",
+                "foundedOn",
+                scene.today.minusDays(30),
+                "firms",
+                firms,
+                "rules",
+                "Un voto");
         return scene.submit(201, scene.path() + "/networks", data).path("id").asString();
     }
 }

@@ -16,11 +16,23 @@ class ReferralSample implements RecordSample {
     @Override
     public Mistake prepare(MoneyScene scene) {
         Map<String, Object> need = Map.of(
-                "firm", scene.firm("Telares"), "what", "Capital de trabajo", "area", "FINANCE", "source", "VISIT", "saidOn", scene.today);
-        String page = "/needs/" + scene.submit(201, scene.path() + "/needs", need).path("id").asString();
+                "firm",
+                scene.firm("Telares"),
+                "what",
+                "Capital de trabajo",
+                "area",
+                "FINANCE",
+                "source",
+                "VISIT",
+                "saidOn",
+                scene.today);
+        String page = "/needs/"
+                + scene.submit(201, scene.path() + "/needs", need).path("id").asString();
         Map<String, Object> referral = Map.of("institution", "Banco del Norte", "referredOn", scene.today);
         return new Mistake(
-                () -> scene.submit(201, "/api" + page + "/referrals", referral).path("id").asString(),
+                () -> scene.submit(201, "/api" + page + "/referrals", referral)
+                        .path("id")
+                        .asString(),
                 Map.of("institution", "Banco del Valle", "notes", "Llevar balances"),
                 id -> page,
                 "Banco del Norte",

@@ -46,7 +46,8 @@ class DeliveryCorrectionTest {
         String second = deliver(service, other, scene.today);
         String old = deliver(service, firm, scene.today.minusMonths(30));
 
-        assertThat(scene.correct(409, DELIVERY, second, "firm", firm).toString()).contains("service-already-given");
+        assertThat(scene.correct(409, DELIVERY, second, "firm", firm).toString())
+                .contains("service-already-given");
         scene.correct(409, DELIVERY, old, "day", scene.today.minusMonths(3));
         scene.correct(200, DELIVERY, first, "day", scene.today.minusDays(1));
         scene.annul(200, DELIVERY, first);
@@ -59,7 +60,12 @@ class DeliveryCorrectionTest {
     void aFreeDeliveryCannotMoveToAFirmThatIsNotAdmitted() {
         String delivery = deliver(ServiceSample.register(scene, "Curso", "FREE"), firm, scene.today);
 
-        scene.correct(409, DELIVERY, delivery, "firm", scene.organisation("FIRM").path("id").asString());
+        scene.correct(
+                409,
+                DELIVERY,
+                delivery,
+                "firm",
+                scene.organisation("FIRM").path("id").asString());
     }
 
     @Test
@@ -67,7 +73,8 @@ class DeliveryCorrectionTest {
         String delivery = deliver(ServiceSample.register(scene, "Curso", "CHARGED"), firm, scene.today);
         String payment = pay(delivery);
 
-        assertThat(scene.annul(409, DELIVERY, delivery).at("/records/0/id").asString()).isEqualTo(payment);
+        assertThat(scene.annul(409, DELIVERY, delivery).at("/records/0/id").asString())
+                .isEqualTo(payment);
         scene.correct(409, DELIVERY, delivery, "firm", scene.firm("Hilos"));
         scene.correct(200, DELIVERY, delivery, "notes", "Dos visitas");
         assertThat(scene.page("/charges/" + delivery)).contains("/records/delivery/" + delivery);
@@ -76,7 +83,8 @@ class DeliveryCorrectionTest {
         scene.correct(200, DELIVERY, delivery, "day", scene.today.minusDays(1));
         assertThat(scene.differences()).isEmpty();
         scene.annul(200, DELIVERY, delivery);
-        assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/annulled")).contains("Curso");
+        assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/annulled"))
+                .contains("Curso");
         scene.page("/initiatives/" + scene.stage.initiative() + "/history");
     }
 
@@ -88,7 +96,8 @@ class DeliveryCorrectionTest {
         scene.correct(200, "service", service, "price", 700_000);
 
         assertThat(scene.get("/api/charges/" + delivery).path("amount").asInt()).isEqualTo(500_000);
-        assertThat(scene.annul(409, "service", service).at("/records/0/id").asString()).isEqualTo(delivery);
+        assertThat(scene.annul(409, "service", service).at("/records/0/id").asString())
+                .isEqualTo(delivery);
     }
 
     @Test

@@ -35,7 +35,8 @@ class DeliverySample implements RecordSample {
 
     /** Returns the id of the delivery. */
     static String deliver(MoneyScene scene, int status, String service, String firm, LocalDate day) {
-        Map<String, Object> data = Map.of("service", service, "firm", firm, "day", day, "notes", "Visita de diagnóstico");
+        Map<String, Object> data =
+                Map.of("service", service, "firm", firm, "day", day, "notes", "Visita de diagnóstico");
         return scene.submit(status, "/api/service-deliveries", data).path("id").asString("");
     }
 }

@@ -15,7 +15,8 @@ class ServiceSample implements RecordSample {
 
     @Override
     public Mistake prepare(MoneyScene scene) {
-        Map<String, Object> correction = Map.of("name", "Taller de patronaje", "line", "INNOVATION", "charging", "FREE");
+        Map<String, Object> correction =
+                Map.of("name", "Taller de patronaje", "line", "INNOVATION", "charging", "FREE");
         return new Mistake(
                 () -> register(scene, "Curso de bordado", "CHARGED"),
                 correction,
@@ -27,7 +28,16 @@ class ServiceSample implements RecordSample {
     /** A charged one costs 500,000 pesos. Returns its id. */
     static String register(MoneyScene scene, String name, String charging) {
         Map<String, Object> data = new HashMap<>(Map.of(
-                "initiative", scene.stage.initiative(), "name", name, "line", "TRAINING", "charging", charging, "description", "Veinte horas"));
+                "initiative",
+                scene.stage.initiative(),
+                "name",
+                name,
+                "line",
+                "TRAINING",
+                "charging",
+                charging,
+                "description",
+                "Veinte horas"));
         if (charging.equals("CHARGED")) {
             data.putAll(Map.of("price", 500_000, "currency", "COP"));
         }

@@ -216,7 +216,9 @@ class TokensTest {
                         "GET /api/actors/{id}/statement.pdf")
                 .filteredOn(it -> !it.startsWith("GET"))
                 .isNotEmpty()
-                .allMatch(it -> it.matches("POST /api/(contributions.*|charges.*|documents|.*/(spendings|expenses|statements|movements/imports.*))"));
+                .allMatch(
+                        it -> it.matches(
+                                "POST /api/(contributions.*|charges.*|documents|.*/(spendings|expenses|statements|movements/imports.*))"));
         assertThat(isInArea(token, HttpMethod.GET, "/api/forms/record-receipt")).isTrue();
         assertThat(isInArea(token, HttpMethod.GET, "/api/forms/record-need")).isFalse();
     }

@@ -17,7 +17,9 @@ class BackingSample implements RecordSample {
     public Mistake prepare(MoneyScene scene) {
         Map<String, Object> data = Map.of("kind", "PLAN", "name", "Plan vial", "ends", scene.today.plusMonths(2));
         return new Mistake(
-                () -> scene.post(201, scene.path() + "/continuity", data).path("id").asString(),
+                () -> scene.post(201, scene.path() + "/continuity", data)
+                        .path("id")
+                        .asString(),
                 Map.of(),
                 id -> "/initiatives/" + scene.stage.initiative() + "/continuity",
                 "Plan vial",

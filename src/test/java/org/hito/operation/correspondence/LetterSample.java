@@ -16,10 +16,17 @@ class LetterSample implements RecordSample {
 
     @Override
     public Mistake prepare(MoneyScene scene) {
-        Map<String, Object> letter = Map.of("direction", "INCOMING", "day", scene.today, "party", "Alcaldía", "subject", "Invitación al foro");
+        Map<String, Object> letter = Map.of(
+                "direction", "INCOMING", "day", scene.today, "party", "Alcaldía", "subject", "Invitación al foro");
         return new Mistake(
-                () -> scene.submit(201, scene.path() + "/letters", letter).path("id").asString(),
-                Map.of("subject", "Solicitud de aval", "files", List.of(scene.bean(CreationScene.class).upload(scene.stage))),
+                () -> scene.submit(201, scene.path() + "/letters", letter)
+                        .path("id")
+                        .asString(),
+                Map.of(
+                        "subject",
+                        "Solicitud de aval",
+                        "files",
+                        List.of(scene.bean(CreationScene.class).upload(scene.stage))),
                 id -> "/letters/" + id,
                 "Invitación al foro",
                 "Solicitud de aval");

@@ -17,9 +17,13 @@ class GoalSample implements RecordSample {
 
     @Override
     public Mistake prepare(MoneyScene scene) {
-        Map<String, Object> goal = Map.of("code", "M-9", "title", "Triplicar patentes", "source", "DEVELOPMENT_PLAN", "reference", "Cap. 2");
+        Map<String, Object> goal = Map.of(
+                "code", "M-9", "title", "Triplicar patentes", "source", "DEVELOPMENT_PLAN", "reference", "Cap. 2");
         return new Mistake(
-                () -> scene.api.call(201, user(scene), "POST /api/goals", Map.of("data", goal)).path("id").asString(),
+                () -> scene.api
+                        .call(201, user(scene), "POST /api/goals", Map.of("data", goal))
+                        .path("id")
+                        .asString(),
                 Map.of("title", "Duplicar patentes", "reference", ""),
                 id -> "/goals/" + id,
                 "Triplicar patentes",

@@ -15,11 +15,30 @@ class CommunicationSample implements RecordSample {
 
     @Override
     public Mistake prepare(MoneyScene scene) {
-        Map<String, Object> data =
-                Map.of("audience", "FIRMS", "means", List.of("WEBSITE"), "told", "Feria de marzo", "day", scene.today, "reach", 900);
+        Map<String, Object> data = Map.of(
+                "audience",
+                "FIRMS",
+                "means",
+                List.of("WEBSITE"),
+                "told",
+                "Feria de marzo",
+                "day",
+                scene.today,
+                "reach",
+                900);
         return new Mistake(
-                () -> scene.submit(201, scene.path() + "/communications", data).path("id").asString(),
-                Map.of("told", "Feria de abril", "means", List.of("PRESS", "BROCHURE"), "day", scene.today.minusDays(2), "reach", 90),
+                () -> scene.submit(201, scene.path() + "/communications", data)
+                        .path("id")
+                        .asString(),
+                Map.of(
+                        "told",
+                        "Feria de abril",
+                        "means",
+                        List.of("PRESS", "BROCHURE"),
+                        "day",
+                        scene.today.minusDays(2),
+                        "reach",
+                        90),
                 id -> "/initiatives/" + scene.stage.initiative() + "/communications",
                 "Feria de marzo",
                 "Feria de abril");

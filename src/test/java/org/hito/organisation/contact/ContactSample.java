@@ -16,8 +16,18 @@ class ContactSample implements RecordSample {
     public Mistake prepare(MoneyScene scene) {
         String contacts = "/api/actors/" + scene.firm("Telares") + "/contacts";
         Map<String, Object> data = Map.of(
-                "name", "Otilia Brand", "mail", "otilia@ejemplo.org", "purpose", "SERVICES", "obtained", "IN_WRITING",
-                "consentedOn", scene.today, "consented", true);
+                "name",
+                "Otilia Brand",
+                "mail",
+                "otilia@ejemplo.org",
+                "purpose",
+                "SERVICES",
+                "obtained",
+                "IN_WRITING",
+                "consentedOn",
+                scene.today,
+                "consented",
+                true);
         return new Mistake(
                 () -> scene.submit(201, contacts, data).path("id").asString(),
                 Map.of("name", "Odilia Brandt", "consented", true),

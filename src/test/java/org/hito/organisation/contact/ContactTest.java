@@ -129,7 +129,8 @@ class ContactTest {
         String path = "/records/contact/" + id;
         String correction = "{\"grounds\":\"Errata\",\"data\":{\"%s\":\"%s\",\"consented\":%s}}";
 
-        assertThat(Answer.of(mvc, 200, get(path + "/correct").with(as.visitor(director)))).contains(wrong);
+        assertThat(Answer.of(mvc, 200, get(path + "/correct").with(as.visitor(director))))
+                .contains(wrong);
         send(422, director, post("/api" + path + "/correct"), correction.formatted("name", right, null));
         send(422, director, post("/api" + path + "/correct"), correction.formatted("purpose", "NEWS", true));
         send(200, director, post("/api" + path + "/correct"), correction.formatted("name", right, true));
@@ -141,14 +142,20 @@ class ContactTest {
         send(403, auditor, post("/api" + path + "/annul"), "{\"grounds\":\"Errata\"}");
 
         String replacement = JsonPath.read(
-                send(200, director, post("/api" + path + "/correct"), correction.formatted("mail", "rita@ejemplo.org", true)), "$.id");
+                send(
+                        200,
+                        director,
+                        post("/api" + path + "/correct"),
+                        correction.formatted("mail", "rita@ejemplo.org", true)),
+                "$.id");
         String contacts = "/api/actors/" + firm + "/contacts";
         assertThat(JsonPath.<List<String>>read(send(200, director, get(contacts), null), "$.items[*].id"))
                 .containsExactly(replacement)
                 .doesNotContain(id);
 
         send(200, director, post("/api/records/contact/" + replacement + "/annul"), "{\"grounds\":\"Otra empresa\"}");
-        assertThat(JsonPath.<List<Object>>read(send(200, director, get(contacts), null), "$.items")).isEmpty();
+        assertThat(JsonPath.<List<Object>>read(send(200, director, get(contacts), null), "$.items"))
+                .isEmpty();
         assertThat(textsWith(right)).isEmpty();
     }
 

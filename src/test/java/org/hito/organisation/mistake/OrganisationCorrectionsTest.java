@@ -61,7 +61,10 @@ class OrganisationCorrectionsTest {
     @BeforeEach
     void registerFirm() {
         api = new Api(mvc, as);
-        api.setting(scene.person("admin", "ADMINISTRATOR"), "REGION", "Medellín\nEnvigado\nItagüí\nRionegro\nBello\nSabaneta");
+        api.setting(
+                scene.person("admin", "ADMINISTRATOR"),
+                "REGION",
+                "Medellín\nEnvigado\nItagüí\nRionegro\nBello\nSabaneta");
         stage = scene.registered();
         director = stage.director();
         name = "Ensayo " + UUID.randomUUID();
@@ -74,12 +77,22 @@ class OrganisationCorrectionsTest {
     void anAnnulledFirmLeavesEverythingButThePast(boolean enrolled) {
         String initiative = "/initiatives/" + stage.initiative();
         String duplicate = register("Copia " + UUID.randomUUID(), null);
-        api.call(200, director, "POST /api/actors/" + firm + "/merge", Map.of("other", duplicate, "grounds", "Repetida"));
-        api.call(200, director, "POST /api/actors/" + firm + "/activity-codes",
+        api.call(
+                200,
+                director,
+                "POST /api/actors/" + firm + "/merge",
+                Map.of("other", duplicate, "grounds", "Repetida"));
+        api.call(
+                200,
+                director,
+                "POST /api/actors/" + firm + "/activity-codes",
                 Map.of("data", Map.of("revision", "FOURTH", "mainCode", "3511")));
         enrol();
         if (enrolled) {
-            api.call(200, director, "POST /api/tasks/" + decision().orElseThrow() + "/complete",
+            api.call(
+                    200,
+                    director,
+                    "POST /api/tasks/" + decision().orElseThrow() + "/complete",
                     Map.of("data", Map.of("decision", "ENROL")));
             Map<String, Object> contact = Map.of(
                     "name", "Ana Ensayo",
@@ -128,7 +141,9 @@ class OrganisationCorrectionsTest {
                 INSERT INTO business_need (id, initiative, organisation, what, source, said_on, at)
                 VALUES (?::uuid, ?, ?::uuid, 'Crédito', 'CALL', current_date, now())
                 """,
-                UUID.randomUUID().toString(), stage.initiative(), firm);
+                UUID.randomUUID().toString(),
+                stage.initiative(),
+                firm);
         try {
             assertThat(annul(409, director).at("/records/0/type").asString()).isEqualTo("need");
             assertThat(annul(409, scene.registered().director()).path("records").toString())
@@ -179,12 +194,18 @@ class OrganisationCorrectionsTest {
 
     private String register(String called, @Nullable String number) {
         Map<String, Object> data = new HashMap<>(Map.of(
-                "name", called,
-                "kind", "FIRM",
-                "size", "SMALL",
-                "chainLinks", List.of("MACHINERY"),
-                "constituted", true,
-                "municipality", "Envigado"));
+                "name",
+                called,
+                "kind",
+                "FIRM",
+                "size",
+                "SMALL",
+                "chainLinks",
+                List.of("MACHINERY"),
+                "constituted",
+                true,
+                "municipality",
+                "Envigado"));
         if (number != null) {
             data.put("taxId", number);
         }
@@ -194,12 +215,17 @@ class OrganisationCorrectionsTest {
     }
 
     private void enrol() {
-        api.call(201, director, "POST /api/initiatives/" + stage.initiative() + "/enrolments",
+        api.call(
+                201,
+                director,
+                "POST /api/initiatives/" + stage.initiative() + "/enrolments",
                 Map.of("data", Map.of("taxId", taxId, "chainLink", "MACHINERY", "why", "Hace telares.")));
     }
 
     private Optional<String> decision() {
-        return api.get(director, "/api/tasks").path("items").valueStream()
+        return api.get(director, "/api/tasks")
+                .path("items")
+                .valueStream()
                 .filter(it -> it.toString().contains("decide-enrolment"))
                 .map(it -> it.path("id").asString())
                 .findFirst();

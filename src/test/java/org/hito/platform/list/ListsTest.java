@@ -116,8 +116,17 @@ class ListsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "", "sort=name", "sort=-name", "sort=date", "sort=amount", "sort=-amount", "sort=status",
-                "sort=-status", "q=ARBOL", "status=OPEN&sort=-name", "from=2026-01-02&to=2026-01-05&sort=amount"
+                "",
+                "sort=name",
+                "sort=-name",
+                "sort=date",
+                "sort=amount",
+                "sort=-amount",
+                "sort=status",
+                "sort=-status",
+                "q=ARBOL",
+                "status=OPEN&sort=-name",
+                "from=2026-01-02&to=2026-01-05&sort=amount"
             })
     void bothSourcesShowEachMatchingRowOnceInTheSameOrder(String query) {
         List<Item> all = source(430).page(null, 1000).items();
@@ -168,7 +177,9 @@ class ListsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sort=id", "status=GONE", "from=yesterday", "after=abc", "sort=amount&after=MB8xZTk5OTk5OR94H3k"})
+    @ValueSource(
+            strings = {"sort=id", "status=GONE", "from=yesterday", "after=abc", "sort=amount&after=MB8xZTk5OTk5OR94H3k"
+            })
     void rejectsParametersThatItCannotRead(String query) {
         assertThatThrownBy(() -> view(query, source(5))).isInstanceOf(BadInput.class);
     }
@@ -266,7 +277,9 @@ class ListsTest {
                         .query(String.class)
                         .list())
                 .containsExactlyInAnyOrderElementsOf(own);
-        assertThat(scene.trail(stage)).filteredOn(it -> it.endsWith("completed")).hasSize(2);
+        assertThat(scene.trail(stage))
+                .filteredOn(it -> it.endsWith("completed"))
+                .hasSize(2);
         mvc.perform(complete(stage, "/todos", foreign)).andExpect(status().isNotFound());
         mvc.perform(complete(stage, "//elsewhere.example")).andExpect(redirectedUrl("/"));
     }

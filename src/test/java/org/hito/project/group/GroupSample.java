@@ -15,9 +15,12 @@ class GroupSample implements RecordSample {
 
     @Override
     public Mistake prepare(MoneyScene scene) {
-        Map<String, Object> data = Map.of("theme", "Empaques verdes", "purpose", "Reciclar", "members", List.of(scene.stage.director()));
+        Map<String, Object> data =
+                Map.of("theme", "Empaques verdes", "purpose", "Reciclar", "members", List.of(scene.stage.director()));
         return new Mistake(
-                () -> scene.submit(201, scene.path() + "/groups", data).path("id").asString(),
+                () -> scene.submit(201, scene.path() + "/groups", data)
+                        .path("id")
+                        .asString(),
                 Map.of(),
                 id -> "/groups/" + id,
                 "Empaques verdes",

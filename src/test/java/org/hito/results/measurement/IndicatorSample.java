@@ -50,7 +50,15 @@ class IndicatorSample implements RecordSample {
                 "responsible", username(scene, scene.stage.director()),
                 "frequency", "MONTHLY",
                 "targets", targets(scene, 12, 20)));
-        data.putAll(Map.of("known", "YES", "baseline", 10, "baselineDate", scene.today.minusYears(1), "baselineSource", "Registro"));
+        data.putAll(Map.of(
+                "known",
+                "YES",
+                "baseline",
+                10,
+                "baselineDate",
+                scene.today.minusYears(1),
+                "baselineSource",
+                "Registro"));
         return scene.submit(201, scene.path() + "/indicators", data).path("id").asString();
     }
 

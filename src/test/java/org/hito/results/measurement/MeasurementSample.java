@@ -36,6 +36,8 @@ class MeasurementSample implements RecordSample {
     /** Returns the id of the measurement. */
     static String measure(MoneyScene scene, String indicator, int value, LocalDate day) {
         Map<String, Object> data = Map.of("value", value, "day", day, "source", "Sondeo rápido");
-        return scene.submit(201, "/api/indicators/" + indicator + "/measurements", data).path("id").asString();
+        return scene.submit(201, "/api/indicators/" + indicator + "/measurements", data)
+                .path("id")
+                .asString();
     }
 }

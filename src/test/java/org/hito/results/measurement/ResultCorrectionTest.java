@@ -42,7 +42,9 @@ class ResultCorrectionTest {
 
     @AfterEach
     void raisesNoAlarm() {
-        assertThat(check.in(Set.of(AuditStream.initiative(scene.stage.initiative())), Set.of("indicator", "measurement", "annulment")))
+        assertThat(check.in(
+                        Set.of(AuditStream.initiative(scene.stage.initiative())),
+                        Set.of("indicator", "measurement", "annulment")))
                 .isEmpty();
     }
 
@@ -50,7 +52,8 @@ class ResultCorrectionTest {
     void aMeasuredIndicatorKeepsWhatItIsJudgedBy() {
         String measurement = measure(12, scene.today);
 
-        assertThat(scene.correct(409, "indicator", indicator, "unit", "%").toString()).contains("consejo");
+        assertThat(scene.correct(409, "indicator", indicator, "unit", "%").toString())
+                .contains("consejo");
         scene.correct(409, "indicator", indicator, "direction", "DOWN");
         scene.correct(409, "indicator", indicator, "targets", IndicatorSample.targets(scene, 11, 20));
         scene.annul(409, "indicator", indicator);
@@ -76,13 +79,15 @@ class ResultCorrectionTest {
         String measurement = measure(12, scene.today);
         String other = IndicatorSample.define(scene, "Empleos");
 
-        scene.correct(422, "measurement", measurement, "indicator", IndicatorSample.define(new MoneyScene(beans), "Ajeno"));
+        scene.correct(
+                422, "measurement", measurement, "indicator", IndicatorSample.define(new MoneyScene(beans), "Ajeno"));
         scene.correct(422, "measurement", measurement, "day", scene.today.plusDays(2));
         scene.correct(422, "measurement", measurement, "day", scene.today.minusYears(2));
         scene.correct(200, "measurement", measurement, "indicator", other);
 
         assertThat(read().hasNonNull("last")).isFalse();
-        assertThat(scene.get("/api/indicators/" + other).at("/last/value").asInt()).isEqualTo(12);
+        assertThat(scene.get("/api/indicators/" + other).at("/last/value").asInt())
+                .isEqualTo(12);
         assertThat(check.on("/indicators/" + indicator)).isEmpty();
         assertThat(check.on("/indicators/" + other)).isEmpty();
     }
@@ -102,8 +107,13 @@ class ResultCorrectionTest {
     @Test
     void theMeasuringTaskFollowsTheCorrectedDate() {
         String measurement = measure(12, scene.today);
-        String status = beans.getBean(Initiatives.class).get(scene.stage.initiative()).status().name();
-        jdbc.sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?").param(scene.stage.initiative()).update();
+        String status = beans.getBean(Initiatives.class)
+                .get(scene.stage.initiative())
+                .status()
+                .name();
+        jdbc.sql("UPDATE initiative SET status = 'OPERATING' WHERE id = ?")
+                .param(scene.stage.initiative())
+                .update();
         try {
             scene.correct(200, "measurement", measurement, "day", scene.today.minusMonths(3));
             assertThat(openTasks()).isOne();
@@ -113,12 +123,17 @@ class ResultCorrectionTest {
             scene.annul(200, "indicator", indicator);
             scene.page("/initiatives/" + scene.stage.initiative() + "/history");
         } finally {
-            jdbc.sql("UPDATE initiative SET status = ? WHERE id = ?").params(status, scene.stage.initiative()).update();
+            jdbc.sql("UPDATE initiative SET status = ? WHERE id = ?")
+                    .params(status, scene.stage.initiative())
+                    .update();
         }
     }
 
     private long openTasks() {
-        return beans.getBean(TaskService.class).createTaskQuery().processInstanceBusinessKey(indicator).count();
+        return beans.getBean(TaskService.class)
+                .createTaskQuery()
+                .processInstanceBusinessKey(indicator)
+                .count();
     }
 
     private String measure(int value, LocalDate day) {

@@ -250,7 +250,8 @@ class IndicatorWebTest {
 
         String asked = page(200, typed(task, "325"), stage.director());
         assertThat(scene.waiting(stage)).contains(TASK);
-        String doubt = HtmlUtils.htmlUnescape(asked.split("name=\"_warned\" value=\"")[1].split("\"")[0]);
+        String doubt = HtmlUtils.htmlUnescape(
+                asked.split("name=\"_warned\" value=\"")[1].split("\"")[0]);
         page(200, typed(task, "325").param("_warned", doubt), stage.director());
         page(200, typed(task, "326").param("_warned", doubt).param("_action", "anyway"), stage.director());
         page(302, typed(task, "325").param("_warned", doubt).param("_action", "anyway"), stage.director());

@@ -18,6 +18,7 @@ class StatementSample implements RecordSample {
         JsonNode funder = scene.organisation("ACADEMIA");
         scene.pledge(9_000, "contributor", funder.path("name").asString());
         String path = "/api/actors/" + funder.path("id").asString() + "/statements";
-        return new Mistake(() -> scene.post(201, path, Map.of()).path("id").asString(), Map.of(), null, "estado", "cuenta");
+        return new Mistake(
+                () -> scene.post(201, path, Map.of()).path("id").asString(), Map.of(), null, "estado", "cuenta");
     }
 }

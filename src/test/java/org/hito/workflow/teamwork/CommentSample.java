@@ -16,9 +16,12 @@ class CommentSample implements RecordSample {
     @Override
     public Mistake prepare(MoneyScene scene) {
         Map<String, Object> todo = Map.of("title", "Cotizar", "assignee", scene.stage.director(), "due", scene.today);
-        String thread = "/api/comments/todos/" + scene.submit(201, scene.path() + "/todos", todo).path("id").asString();
+        String thread = "/api/comments/todos/"
+                + scene.submit(201, scene.path() + "/todos", todo).path("id").asString();
         return new Mistake(
-                () -> scene.post(201, thread, Map.of("text", "Falta la tarima")).path("id").asString(),
+                () -> scene.post(201, thread, Map.of("text", "Falta la tarima"))
+                        .path("id")
+                        .asString(),
                 Map.of("text", "Falta la carpa"),
                 id -> "/initiatives/" + scene.stage.initiative() + "/comments",
                 "Falta la tarima",

@@ -15,9 +15,12 @@ class TodoSample implements RecordSample {
 
     @Override
     public Mistake prepare(MoneyScene scene) {
-        Map<String, Object> todo = Map.of("title", "Llamar al banco", "assignee", scene.stage.director(), "due", scene.today.plusDays(5));
+        Map<String, Object> todo =
+                Map.of("title", "Llamar al banco", "assignee", scene.stage.director(), "due", scene.today.plusDays(5));
         return new Mistake(
-                () -> scene.submit(201, scene.path() + "/todos", todo).path("id").asString(),
+                () -> scene.submit(201, scene.path() + "/todos", todo)
+                        .path("id")
+                        .asString(),
                 Map.of("title", "Llamar al fondo", "due", scene.today.plusDays(9), "details", "Por la mañana"),
                 id -> "/todos/" + id,
                 "Llamar al banco",

@@ -36,7 +36,8 @@ class FindingPages {
     private final Commands commands;
     private final Lists lists;
 
-    FindingPages(Findings findings, HandOnFinding handOn, People people, MyTasks tasks, Commands commands, Lists lists) {
+    FindingPages(
+            Findings findings, HandOnFinding handOn, People people, MyTasks tasks, Commands commands, Lists lists) {
         this.handOn = handOn;
         this.findings = findings;
         this.people = people;

@@ -99,7 +99,7 @@ public record ContributionJson(
             LocalDate day,
             BigDecimal writtenOff,
             List<String> fields,
-BigDecimal amountBefore,
+            BigDecimal amountBefore,
             @Nullable LocalDate dueBefore,
             String grounds,
             boolean annulled) {
@@ -110,7 +110,8 @@ BigDecimal amountBefore,
                     it.kind(),
                     it.day(),
                     it.writtenOff(),
-                    it.fields(), it.amountBefore(),
+                    it.fields(),
+                    it.amountBefore(),
                     it.dueBefore(),
                     it.grounds(),
                     it.annulled());

@@ -38,7 +38,8 @@ class ContributionPages {
             ProjectsFunded projects,
             Documents documents,
             Annulments annulments,
-            TeamAccess team, Lists lists) {
+            TeamAccess team,
+            Lists lists) {
         this.views = views;
         this.projects = projects;
         this.documents = documents;

@@ -48,7 +48,8 @@ class LedgerPages {
             InitiativeFrames frames,
             TeamAccess team,
             Documents documents,
-            People people, Lists lists) {
+            People people,
+            Lists lists) {
         this.entries = entries;
         this.titles = titles;
         this.annulments = annulments;
@@ -61,10 +62,7 @@ class LedgerPages {
     }
 
     @GetMapping("/initiatives/{id}/movements")
-    String ofInitiative(
-            @PathVariable String id,
-            LedgerFilter filter,
-            Model model) {
+    String ofInitiative(@PathVariable String id, LedgerFilter filter, Model model) {
         Initiative initiative = access.atWork(Ids.ofInitiative(id));
         model.addAttribute("initiative", frames.of(initiative));
         boolean mayRecord = team.memberPermission(initiative).isGranted();

@@ -63,7 +63,10 @@ class DealPages {
         if (mayRecord) {
             list.buttons("business/deals :: correct");
         }
-        list.records("deal", initiative.id(), Deal::id).writable(mayRecord).empty("deals.none").addTo(model);
+        list.records("deal", initiative.id(), Deal::id)
+                .writable(mayRecord)
+                .empty("deals.none")
+                .addTo(model);
         return "business/deals";
     }
 }

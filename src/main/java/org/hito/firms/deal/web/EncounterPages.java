@@ -59,7 +59,8 @@ class EncounterPages {
             MyTasks tasks,
             InitiativeFrames frames,
             Initiatives initiatives,
-            Commands commands, Lists lists) {
+            Commands commands,
+            Lists lists) {
         this.encounters = encounters;
         this.changes = changes;
         this.deals = deals;
@@ -103,8 +104,7 @@ class EncounterPages {
                 all.stream()
                         .sorted(Comparator.comparing(it -> !encounters.awaited(it)))
                         .toList());
-        Column<Encounter> name =
-                list.text("name", Encounter::name).searched().link(it -> "/encounters/" + it.id());
+        Column<Encounter> name = list.text("name", Encounter::name).searched().link(it -> "/encounters/" + it.id());
         list.label("kind", EncounterKind.class, Encounter::kind).filter().below(name);
         list.text("place", Encounter::place).searched();
         list.date("start", Encounter::firstDay).filter();

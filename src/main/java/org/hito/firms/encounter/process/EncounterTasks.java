@@ -62,7 +62,9 @@ class EncounterTasks implements TaskScopes, TaskSubjects, TaskAside {
     public List<Section> beside(TaskFacts task) {
         // A completed task outlives an annulled event.
         if (!task.process().equals(EncounterModel.ID)
-                || encounters.names(List.of(UUID.fromString(task.businessKey()))).isEmpty()) {
+                || encounters
+                        .names(List.of(UUID.fromString(task.businessKey())))
+                        .isEmpty()) {
             return List.of();
         }
         Encounter it = encounter(task.businessKey());

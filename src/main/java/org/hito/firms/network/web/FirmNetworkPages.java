@@ -42,7 +42,8 @@ class FirmNetworkPages {
             Documents documents,
             InitiativeAccess access,
             Commands commands,
-            Participation participation, Lists lists) {
+            Participation participation,
+            Lists lists) {
         this.networks = networks;
         this.frames = frames;
         this.documents = documents;
@@ -73,7 +74,9 @@ class FirmNetworkPages {
         list.flag("active", it -> it.standing() == FirmNetwork.Standing.ACTIVE)
                 .filter()
                 .exportOnly();
-        list.date("latest", it -> it.events().isEmpty() ? null : it.events().get(0).day())
+        list.date(
+                        "latest",
+                        it -> it.events().isEmpty() ? null : it.events().get(0).day())
                 .heading("firm-network.last")
                 .ifAbsent("firm-network.nothing-yet")
                 .note(it -> it.events().isEmpty() ? null : it.events().get(0).kind())
@@ -81,7 +84,9 @@ class FirmNetworkPages {
         list.money("business", FirmNetwork::moved, it -> "COP")
                 .heading("firm-network.moved")
                 .total();
-        list.records("network", initiative, FirmNetwork::id).empty("users-group", "firm-network.none", "firm-network.none.text").addTo(model);
+        list.records("network", initiative, FirmNetwork::id)
+                .empty("users-group", "firm-network.none", "firm-network.none.text")
+                .addTo(model);
         return "business/networks";
     }
 

@@ -55,7 +55,8 @@ class NeedPages {
             People people,
             Initiatives initiatives,
             Commands commands,
-            Referrals referrals, Lists lists) {
+            Referrals referrals,
+            Lists lists) {
         this.needs = needs;
         this.record = record;
         this.questions = questions;
@@ -69,10 +70,7 @@ class NeedPages {
     }
 
     @GetMapping("/initiatives/{id}/needs")
-    String all(
-            @PathVariable String id,
-            @ModelAttribute AskedNeeds wanted,
-            Model model) {
+    String all(@PathVariable String id, @ModelAttribute AskedNeeds wanted, Model model) {
         UUID initiative = Ids.ofInitiative(id);
         RecordList<Need> list = list(initiative, wanted.filter().firm());
         model.addAttribute("initiative", frames.of(initiative));

@@ -32,7 +32,13 @@ class ReferralPages {
     private final TeamAccess team;
     private final Lists lists;
 
-    ReferralPages(Referrals referrals, Needs needs, InitiativeAccess access, InitiativeFrames frames, TeamAccess team, Lists lists) {
+    ReferralPages(
+            Referrals referrals,
+            Needs needs,
+            InitiativeAccess access,
+            InitiativeFrames frames,
+            TeamAccess team,
+            Lists lists) {
         this.referrals = referrals;
         this.needs = needs;
         this.access = access;

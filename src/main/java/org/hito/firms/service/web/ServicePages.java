@@ -52,7 +52,8 @@ class ServicePages {
             InitiativeAccess access,
             Initiatives initiatives,
             InitiativeFrames frames,
-            Commands commands, Lists lists) {
+            Commands commands,
+            Lists lists) {
         this.services = services;
         this.charges = charges;
         this.window = window;
@@ -126,15 +127,8 @@ class ServicePages {
 
     private RecordList<ServiceDelivery> deliveries(ClusterService service) {
         RecordList<ServiceDelivery> list = lists.of("deliveries", services.deliveriesOf(service));
-        list.text("firm", ServiceDelivery::firm)
-                .sql("firm")
-                .searched()
-                .link(it -> "/actors/" + it.organisation());
-        list.date("date", ServiceDelivery::day)
-                .title()
-                .sql("day")
-                .filter()
-                .drawnBy("actor/service :: override");
+        list.text("firm", ServiceDelivery::firm).sql("firm").searched().link(it -> "/actors/" + it.organisation());
+        list.date("date", ServiceDelivery::day).title().sql("day").filter().drawnBy("actor/service :: override");
         Column<ServiceDelivery> price = list.money(
                         "price",
                         it -> it.price() == null ? null : it.price().amount(),

@@ -37,7 +37,8 @@ class CorrespondencePages {
             InitiativeAccess access,
             InitiativeFrames frames,
             Documents documents,
-            Commands commands, Lists lists) {
+            Commands commands,
+            Lists lists) {
         this.letters = letters;
         this.access = access;
         this.frames = frames;
@@ -59,8 +60,13 @@ class CorrespondencePages {
         boolean mayFile = commands.permits(FileLetter.class, initiative);
         model.addAttribute("mayFile", mayFile);
         RecordList<FiledLetter> list = lists.of("letters", letters.source(initiative.id()));
-        list.text("number", FiledLetter::number).heading("entry.data.letterNumber").sql("number").searched();
-        list.label("kind", FiledLetter.LetterDirection.class, FiledLetter::direction).sql("direction").filter();
+        list.text("number", FiledLetter::number)
+                .heading("entry.data.letterNumber")
+                .sql("number")
+                .searched();
+        list.label("kind", FiledLetter.LetterDirection.class, FiledLetter::direction)
+                .sql("direction")
+                .filter();
         list.date("date", FiledLetter::day).sql("day").filter();
         list.text("letter-party", FiledLetter::party).sql("party").searched();
         list.text("topic", FiledLetter::subject)
@@ -71,7 +77,10 @@ class CorrespondencePages {
                 .link(it -> "/letters/" + it.id())
                 .note(it -> it.annulled() ? ListExport.text("entry.data.letterAnnulled") : null);
         list.flag("letter-annulled", FiledLetter::annulled).exportOnly();
-        list.records("letter", initiative.id(), FiledLetter::id).writable(mayFile).empty("letters.none").addTo(model);
+        list.records("letter", initiative.id(), FiledLetter::id)
+                .writable(mayFile)
+                .empty("letters.none")
+                .addTo(model);
         return "operation/letters";
     }
 

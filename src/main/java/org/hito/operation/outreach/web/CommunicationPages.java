@@ -31,7 +31,11 @@ class CommunicationPages {
     private final Lists lists;
 
     CommunicationPages(
-            Communications communications, InitiativeAccess access, InitiativeFrames frames, Commands commands, Lists lists) {
+            Communications communications,
+            InitiativeAccess access,
+            InitiativeFrames frames,
+            Commands commands,
+            Lists lists) {
         this.communications = communications;
         this.access = access;
         this.frames = frames;

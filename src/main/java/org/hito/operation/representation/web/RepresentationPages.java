@@ -38,7 +38,8 @@ class RepresentationPages {
             Documents documents,
             People people,
             InitiativeAccess access,
-            Commands commands, Lists lists) {
+            Commands commands,
+            Lists lists) {
         this.read = read;
         this.frames = frames;
         this.documents = documents;

@@ -43,7 +43,8 @@ class EnrolmentPages {
             InitiativeFrames frames,
             Commands commands,
             RegionChanges regionChanges,
-            RegionSetting region, Lists lists) {
+            RegionSetting region,
+            Lists lists) {
         this.enrolments = enrolments;
         this.views = views;
         this.access = access;

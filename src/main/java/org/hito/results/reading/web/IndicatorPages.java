@@ -54,7 +54,8 @@ class IndicatorPages {
             Initiatives initiatives,
             People people,
             Documents documents,
-            Commands commands, Lists lists) {
+            Commands commands,
+            Lists lists) {
         this.reading = reading;
         this.indicators = indicators;
         this.changes = changes;
@@ -103,7 +104,8 @@ class IndicatorPages {
         RecordList<ToldValue> list = lists.of("measurements", read.values());
         list.date("date", ToldValue::on)
                 .filter()
-                .note(it -> it.kind() == ToldValue.Kind.MEASURED ? null : ListExport.text("results.value." + it.kind()));
+                .note(it ->
+                        it.kind() == ToldValue.Kind.MEASURED ? null : ListExport.text("results.value." + it.kind()));
         Column<ToldValue> value = list.number("value", ToldValue::value);
         list.text("unit", it -> indicator.unit()).unsorted().below(value);
         list.text("source", ToldValue::source).drawnBy("results/indicator :: source");

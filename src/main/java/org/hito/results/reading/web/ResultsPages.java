@@ -48,7 +48,8 @@ class ResultsPages {
             EvaluationDesigns designs,
             InitiativeAccess access,
             InitiativeFrames frames,
-            Commands commands, Lists lists) {
+            Commands commands,
+            Lists lists) {
         this.reading = reading;
         this.planned = planned;
         this.designs = designs;

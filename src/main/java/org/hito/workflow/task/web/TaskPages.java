@@ -58,7 +58,8 @@ class TaskPages {
             CompleteTask complete,
             WhatFollows follows,
             TaskBrowserForm browser,
-            TaskConfirmations confirmations, TransactionTemplate transaction) {
+            TaskConfirmations confirmations,
+            TransactionTemplate transaction) {
         this.taskPage = taskPage;
         this.handle = handle;
         this.complete = complete;

@@ -46,7 +46,8 @@ class TeamCommentPages {
             Colleagues colleagues,
             InitiativeFrames frames,
             Commands commands,
-            CurrentActor actor, Lists lists) {
+            CurrentActor actor,
+            Lists lists) {
         this.comments = comments;
         this.colleagues = colleagues;
         this.frames = frames;
@@ -67,11 +68,7 @@ class TeamCommentPages {
                 .sql("subject_title")
                 .searched()
                 .link(TeamComment::thread);
-        list.text("comment", TeamComment::text)
-                .title()
-                .sql("text")
-                .searched()
-                .drawnBy("inbox/comments :: mentions");
+        list.text("comment", TeamComment::text).title().sql("text").searched().drawnBy("inbox/comments :: mentions");
         list.records("comment", initiative, TeamComment::id)
                 .writable(comments.mayWrite(initiative))
                 .selectable(it -> comments.mayAnnul(initiative, it.author()))

@@ -46,7 +46,10 @@ class TodoPages {
             InitiativeAccess access,
             InitiativeChoices choices,
             InitiativeFrames frames,
-            Commands commands, BulkCommands bulk, Lists lists, CommunityCalendar calendar) {
+            Commands commands,
+            BulkCommands bulk,
+            Lists lists,
+            CommunityCalendar calendar) {
         this.todos = todos;
         this.access = access;
         this.choices = choices;
@@ -59,9 +62,7 @@ class TodoPages {
 
     /** Lists the to-dos that the user created, and asks for the initiative of a new one. */
     @GetMapping("/todos")
-    String created(
-            @RequestParam(required = false) @Nullable String called,
-            Model model) {
+    String created(@RequestParam(required = false) @Nullable String called, Model model) {
         model.addAttribute(
                 "choice",
                 choices.of(
@@ -77,10 +78,7 @@ class TodoPages {
     }
 
     @GetMapping("/initiatives/{id}/todos")
-    String ofInitiative(
-            @PathVariable String id,
-            @RequestParam(defaultValue = "false") boolean done,
-            Model model) {
+    String ofInitiative(@PathVariable String id, @RequestParam(defaultValue = "false") boolean done, Model model) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         RecordList<Todo> list = list(todos.of(initiative.id(), done), false);
         model.addAttribute("done", done);
