@@ -7,7 +7,7 @@ import org.hito.platform.list.ListedRecords;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Tells the lists which of their records can be corrected and annulled. */
+/** Tells the lists which of their records can be corrected and annulled. Only the team and auditors get the links. */
 @Component
 class ListedRegisters implements ListedRecords {
 
@@ -21,11 +21,12 @@ class ListedRegisters implements ListedRecords {
 
     @Override
     public boolean offers(String type, @Nullable UUID initiative) {
-        return records.types().stream().anyMatch(it -> it.type().equals(type));
+        return records.types().stream().anyMatch(it -> it.type().equals(type))
+                && (initiative == null || team.readsConfidential(initiative));
     }
 
     @Override
     public boolean showsAnnulled(String type, UUID initiative) {
-        return offers(type, initiative) && team.readsConfidential(initiative);
+        return offers(type, initiative);
     }
 }

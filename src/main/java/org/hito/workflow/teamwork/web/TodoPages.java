@@ -3,6 +3,7 @@ package org.hito.workflow.teamwork.web;
 import java.time.LocalDate;
 import org.hito.command.BulkCommands;
 import org.hito.command.Commands;
+import org.hito.command.NotACommand;
 import org.hito.command.Selection;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
@@ -110,11 +111,13 @@ class TodoPages {
     }
 
     @PostMapping("/todos/complete")
+    @NotACommand(value = NotACommand.Reason.BULK, api = "POST /api/todos/{id}/complete")
     String complete(Selection selection, RedirectAttributes flash) {
         return bulk.run(CompleteTodo.class, selection).send(flash);
     }
 
     @PostMapping("/todos/reopen")
+    @NotACommand(value = NotACommand.Reason.BULK, api = "POST /api/todos/{id}/reopen")
     String reopen(Selection selection, RedirectAttributes flash) {
         return bulk.run(ReopenTodo.class, selection).send(flash);
     }
