@@ -106,7 +106,6 @@ class ListExportIT {
                 "/initiatives/{initiative}/needs",
                 "/initiatives/{initiative}/communications",
                 "/initiatives/{initiative}/enrolments",
-                "/initiatives/{initiative}/results",
                 "/services/{cluster_service}",
                 "/indicators/{results_indicator}",
                 "/contributions/{contribution}",

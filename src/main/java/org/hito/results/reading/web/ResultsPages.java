@@ -1,7 +1,6 @@
 package org.hito.results.reading.web;
 
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -10,12 +9,9 @@ import org.hito.command.Commands;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
-import org.hito.initiative.InitiativeStatus;
 import org.hito.platform.Ids;
 import org.hito.platform.PlainName;
-import org.hito.platform.list.Column;
-import org.hito.platform.list.Lists;
-import org.hito.platform.list.RecordList;
+import org.hito.platform.web.ListExport;
 import org.hito.results.design.EvaluationDesigns;
 import org.hito.results.indicator.DefineIndicator;
 import org.hito.results.indicator.IndicatorSubject;
@@ -40,7 +36,6 @@ class ResultsPages {
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final Commands commands;
-    private final Lists lists;
 
     ResultsPages(
             ReadIndicators reading,
@@ -48,15 +43,13 @@ class ResultsPages {
             EvaluationDesigns designs,
             InitiativeAccess access,
             InitiativeFrames frames,
-            Commands commands,
-            Lists lists) {
+            Commands commands) {
         this.reading = reading;
         this.planned = planned;
         this.designs = designs;
         this.access = access;
         this.frames = frames;
         this.commands = commands;
-        this.lists = lists;
     }
 
     /** The two evaluations stand apart. */
@@ -87,44 +80,16 @@ class ResultsPages {
         model.addAttribute(
                 "onCourse",
                 all.stream().filter(it -> it.reading() == Reading.ON_COURSE).count());
-        list(initiative, all).writable(recorded).addTo(model);
+        ListExport.offer(model, "indicators", all)
+                .column("name", it -> it.indicator().name())
+                .column("unit", it -> it.indicator().unit())
+                .column("baseline", it -> it.indicator().baseline(), it -> it.value())
+                .column("latest", it -> it.last(), it -> it.value())
+                .column("date", it -> it.last(), it -> it.on())
+                .column("expected", it -> it.expected())
+                .column("status", it -> it.reading())
+                .column("next-measurement", it -> it.due());
         return "results/results";
-    }
-
-    private RecordList<ReadIndicator> list(Initiative initiative, List<ReadIndicator> all) {
-        boolean ended = initiative.status() == InitiativeStatus.CLOSED;
-        RecordList<ReadIndicator> list = lists.of(
-                "indicators",
-                all.stream()
-                        .sorted(Comparator.comparing(it -> it.indicator().subject()))
-                        .toList());
-        Column<ReadIndicator> name = list.text("name", it -> it.indicator().name())
-                .heading("results.indicator")
-                .searched()
-                .link(it -> "/indicators/" + it.indicator().id());
-        list.text("unit", it -> it.indicator().unit()).below(name);
-        list.label("subject", IndicatorSubject.class, it -> it.indicator().subject())
-                .heading("list.indicators.subject")
-                .filter()
-                .pageOnly();
-        list.text("baseline", it -> it.indicator().baseline(), it -> it.value()).exportOnly();
-        list.number("latest", it -> it.last() == null ? null : it.last().value())
-                .heading("results.last")
-                .drawnBy("results/results :: latest");
-        list.text("date", ReadIndicator::last, it -> it.on()).exportOnly();
-        list.number("expected", ReadIndicator::expected).exportOnly();
-        list.number("target", it -> null)
-                .heading(ended ? "results.target.ended" : "results.target")
-                .drawnBy("results/results :: target")
-                .unsorted()
-                .pageOnly();
-        list.status("status", Reading.class, ReadIndicator::reading)
-                .heading(ended ? "results.reading.ended" : "results.reading")
-                .filter()
-                .drawnBy("results/standing :: of");
-        list.date("next-measurement", ReadIndicator::due).exportOnly();
-        return list.records("indicator", initiative.id(), it -> it.indicator().id())
-                .empty("trending-up", "results.empty.title", "results.empty.text");
     }
 
     /** What is to tell whether the plan was of use and nobody measures yet. */
