@@ -159,7 +159,7 @@ class EveryRecordTypeTest {
                 .as("types that need amendable(...), an Annullable bean or the text remedy.<name>")
                 .isNotEmpty()
                 .isSubsetOf(names);
-        assertThat(listed).allMatch(it -> it.path("annullable").asBoolean() != it.hasNonNull("reason"));
+        assertThat(listed).isNotEmpty().allMatch(it -> it.path("annullable").asBoolean() != it.hasNonNull("reason"));
     }
 
     private String correct(UUID user, String type, String entered, RecordSample.Mistake mistake) {

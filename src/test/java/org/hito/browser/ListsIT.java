@@ -55,7 +55,7 @@ class ListsIT {
             page.locator(".filter-go button").click();
             page.waitForURL(Pattern.compile("q="));
             page.locator("tbody .list-select input").first().check();
-            page.locator(".list-actions button").click();
+            page.locator(".list-actions button[formaction='/todos/complete']").click();
 
             assertThat(page.locator("#notices .notice").innerText()).contains("Se actualizó 1 registro");
             assertThat(page.url()).contains("sort=title");

@@ -19,6 +19,7 @@ import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.IntNode;
 
 /** The steps of a project that tests take: proposed, led through its gates, before its council, and spending. */
 abstract class ProjectJourney extends InitiativeJourney {
@@ -125,7 +126,10 @@ abstract class ProjectJourney extends InitiativeJourney {
         JsonNode form = client.get("director", "/api/forms/define-indicator?initiative=" + initiative)
                 .must(200)
                 .body();
-        var data = new SchemaFiller(() -> "", Map.of("name", of(name), "unit", of(unit), "known", of("NO"))).fill(form);
+        var data = new SchemaFiller(
+                        () -> "",
+                        Map.of("name", of(name), "unit", of(unit), "known", of("NO"), "value", IntNode.valueOf(100)))
+                .fill(form);
         return client.post("director", "/api/initiatives/" + initiative + "/indicators", Map.of("data", data))
                 .must(201)
                 .body()

@@ -87,6 +87,8 @@ class ModelCodeTest {
                 .collect(Collectors.toCollection(TreeSet::new));
         // This command draws its form by itself.
         used.add("council/show-of-hands");
+        // Only a register uses this one.
+        used.add("operation/edit-comment");
         Map<String, String> byId =
                 forms().map(ModelCodeTest::name).collect(Collectors.toMap(it -> it.split("/")[1], it -> it));
         Declared.implementationsOf(FormCommand.class)
