@@ -1,7 +1,9 @@
 package org.hito.dashboard;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import org.hito.annulment.Annulment;
 import org.hito.annulment.Annulments;
 import org.hito.annulment.AnyRecord;
@@ -9,10 +11,12 @@ import org.hito.annulment.AnyRecords;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.History;
 import org.hito.audit.HistoryEntry;
+import org.hito.audit.record.RecordLookup;
 import org.hito.form.FormValue;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.TeamAccess;
+import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
 import org.hito.workflow.correction.CorrectRecord;
 import org.springframework.stereotype.Component;
@@ -34,6 +38,7 @@ public class RecordDetails {
     private final TeamAccess team;
     private final People people;
     private final Annulments annulments;
+    private final RecordLookup lookup;
 
     RecordDetails(
             AnyRecords records,
@@ -43,7 +48,8 @@ public class RecordDetails {
             EntryReading reading,
             TeamAccess team,
             People people,
-            Annulments annulments) {
+            Annulments annulments,
+            RecordLookup lookup) {
         this.records = records;
         this.correction = correction;
         this.history = history;
@@ -52,6 +58,7 @@ public class RecordDetails {
         this.team = team;
         this.people = people;
         this.annulments = annulments;
+        this.lookup = lookup;
     }
 
     /** Throws {@link NotFound} for those outside the team, because the reason may be confidential. */
@@ -73,15 +80,13 @@ public class RecordDetails {
                 .orElse(List.of());
     }
 
-    /** The newest first. Only the team, auditors and those who may correct the record read them. */
-    public List<Change> changes(AnyRecord record) {
-        List<HistoryEntry> entries = record.changes()
+    /** The newest first. Empty if the type lists none, or the user is neither in the team, an auditor, nor able to correct the record. */
+    public Optional<List<Change>> changes(AnyRecord record) {
+        return record.changes()
                 .filter(log -> readsChanges(record, log))
-                .map(log -> history.of(log, MAX_CHANGES))
-                .orElse(List.of());
-        return sentences.told(entries).stream()
-                .map(it -> new Change(it, lines(it.entry())))
-                .toList();
+                .map(log -> sentences.told(history.of(log, MAX_CHANGES)).stream()
+                        .map(it -> new Change(it, lines(it.entry())))
+                        .toList());
     }
 
     private boolean readsChanges(AnyRecord record, ChangeLog log) {
@@ -93,13 +98,28 @@ public class RecordDetails {
     }
 
     private List<EntryReading.Line> lines(HistoryEntry entry) {
-        List<EntryReading.Line> lines =
-                reading.lines(entry).stream().filter(it -> !it.technical()).toList();
+        List<EntryReading.Line> lines = reading.lines(entry).stream()
+                .map(this::named)
+                .filter(it -> !it.technical())
+                .toList();
         boolean corrected = lines.stream().anyMatch(it -> it.before() != null);
         return lines.stream()
                 .filter(it -> !corrected || it.before() != null || it.key().equals("grounds"))
                 .filter(it -> !repeatsTitle(it, lines))
                 .toList();
+    }
+
+    /** A changed reference, such as the firm, is shown by the titles of the two records. */
+    private EntryReading.Line named(EntryReading.Line line) {
+        String before = line.before();
+        if (before == null || Ids.find(line.after()).isEmpty()) {
+            return line;
+        }
+        Map<UUID, String> titles =
+                lookup.titles(TrailNames.ids(before + " " + line.after()).toList());
+        String after = TrailNames.inWords(line.after(), titles);
+        return new EntryReading.Line(
+                line.key(), line.label(), TrailNames.inWords(before, titles), after, TrailNames.isIds(after));
     }
 
     private static boolean repeatsTitle(EntryReading.Line line, List<EntryReading.Line> lines) {

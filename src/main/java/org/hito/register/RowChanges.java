@@ -82,7 +82,10 @@ class RowChanges {
         Optional<StoredRow> stored = store.find(declared.records().table(), described, id);
         Optional<StoredRow> found = stored.isPresent()
                 ? stored.filter(readers == null ? it -> mayRead(declared.type(), it.owner()) : readers)
-                : annulments.find(name, id).filter(this::mayRead).map(RowChanges::annulled);
+                : annulments
+                        .find(name, id)
+                        .filter(it -> mayRead(declared.type(), it))
+                        .map(RowChanges::annulled);
         return found.orElseThrow(() -> new NotFound("problem.not-found"));
     }
 
@@ -92,11 +95,9 @@ class RowChanges {
                 : access.mayRead(type, initiative);
     }
 
-    private boolean mayRead(Annulment annulment) {
+    private boolean mayRead(RecordType<?> type, Annulment annulment) {
         UUID initiative = annulment.initiative();
-        return initiative == null
-                ? people.current().has(Role.AUDITOR) || people.current().id().equals(annulment.person())
-                : team.readsConfidential(initiative);
+        return initiative == null ? mayRead(type, initiative) : team.readsConfidential(initiative);
     }
 
     private static StoredRow annulled(Annulment it) {

@@ -111,8 +111,8 @@ class RegisterTest {
         String need = need("Vender en Panamá");
         String path = "/records/need/" + need;
         assertThat(scene.page("/needs/" + need)).contains(path + "/correct", path + "/annul", path + "#changes");
-        scene.correct(200, "need", need, "what", "Vender en Chile");
-        assertThat(scene.page(path)).contains("<del>Vender en Panamá</del>", MoneyScene.GROUNDS);
+        scene.correct(200, "need", need, "what", "Vender en Chile", "firm", scene.firm("Hilos"));
+        assertThat(scene.page(path)).contains("<del>Vender en Panamá</del>", "<del>Telares ", MoneyScene.GROUNDS);
 
         scene.send(302, path + "/annul", "grounds", "Duplicada");
         String list = "/initiatives/" + scene.stage.initiative() + "/annulled";

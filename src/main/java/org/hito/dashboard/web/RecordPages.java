@@ -55,7 +55,7 @@ class RecordPages {
         model.addAttribute("record", record);
         model.addAttribute("annulment", annulment.orElse(null));
         model.addAttribute("values", annulment.isPresent() ? List.of() : details.values(record));
-        model.addAttribute("changes", details.changes(record));
+        model.addAttribute("changes", details.changes(record).orElse(null));
         return "annulment/record";
     }
 

@@ -72,6 +72,7 @@ class OrganisationRecords implements RecordDeclaration {
                         .with(organisationEvents())
                         .keepsOrganisation("merged_into", "organisation_identity.organisation")
                         .page("/actors/{id}")
+                        .titledBy("name")
                         .linkedBy("organisation", 170, organisations::get)
                         .comparedBy(this::comparisons),
                 RecordType.of("actor", "actor")
