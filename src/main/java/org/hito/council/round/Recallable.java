@@ -1,12 +1,18 @@
 package org.hito.council.round;
 
+import java.util.Optional;
 import org.hito.council.item.Item;
 
-/** A kind of submission that its submitter can recall. Its process must lead back to the team when the council returns it. */
+/** A kind of submission that its submitter can recall. */
 public interface Recallable {
 
     boolean covers(Item item);
 
     /** Reopens the team's work. It is called after the round was withdrawn, and before the process moves. */
     void recalled(Item item, String grounds);
+
+    /** The form of the task that is opened again. Without one, the process follows the path of a return. */
+    default Optional<String> reopenedForm() {
+        return Optional.empty();
+    }
 }

@@ -1,7 +1,9 @@
 package org.hito.council.round;
 
 import java.time.Clock;
+import java.util.Optional;
 import java.util.UUID;
+import org.hito.platform.StateMoved;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -36,14 +38,19 @@ public class RecalledRounds {
                 .single();
     }
 
-    /** Withdraws a locked round that is open or adjourned. Its process then ends as it does after a return. */
+    /** Withdraws a locked round that is open or adjourned. The work then goes back to the team. */
     public void recall(Round round, Recallable kind, String grounds) {
         boolean adjourned = round.held();
         round.recall(grounds, clock.instant());
         writer.end(round);
         trail.takenBack(round);
         kind.recalled(round.item(), grounds);
-        if (adjourned) {
+        Optional<String> form = kind.reopenedForm();
+        if (form.isPresent()) {
+            if (!token.returnToTask(round.item().id(), form.get())) {
+                throw new StateMoved("problem.recall-not-possible");
+            }
+        } else if (adjourned) {
             token.roundResumed(round.item().id());
         } else {
             token.roundClosed(round.item().id());

@@ -85,4 +85,9 @@ public class RoundToken {
         processes.moveTimer(PROCESS, item.toString(), DEADLINE_OF_CHOICE, deadline);
         tasks.due(PROCESS, item.toString(), deadline);
     }
+
+    /** Ends the vote's process, and reopens the task with this form in the process that called it. False if there is none. */
+    boolean returnToTask(UUID item, String form) {
+        return processes.returnToTask(form, PROCESS, item.toString());
+    }
 }

@@ -26,7 +26,7 @@ import org.springframework.beans.factory.ObjectProvider;
 /** The submitter recalls a submission on which nobody has voted yet. The team can then correct it and submit it again. */
 @CommandRoute(
         name = "recall-submission",
-        summary = "Recall a submitted milestone or yearly plan before anybody has voted",
+        summary = "Recall a submission before anybody has voted",
         page = "/rounds/{id}/recall",
         operation = "round_recall",
         notice = "council.recall.done")

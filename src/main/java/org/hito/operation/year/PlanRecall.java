@@ -6,7 +6,7 @@ import org.hito.council.item.ItemKind;
 import org.hito.council.round.Recallable;
 import org.springframework.stereotype.Component;
 
-/** A yearly plan can be recalled. A yearly report cannot, because its return closes the year. */
+/** A recalled yearly plan is planned again, as a returned one is. */
 @Component
 class PlanRecall implements Recallable {
 

@@ -50,7 +50,8 @@ public class ReadYear {
 
     public YearView of(Year year) {
         List<FormEntry> told = entries.about(year.id().toString());
-        JsonNode report = newest(told, "report-year");
+        // A year that is still under way has a report only if it was recalled.
+        JsonNode report = year.status() == YearStatus.APPROVED ? null : newest(told, "report-year");
         YearView.Evaluation evaluation = evaluation(newest(told, "evaluate-year"));
         return new YearView(
                 year.number(),

@@ -92,6 +92,11 @@ public record Year(
         return with(YearStatus.REPORTED, reported, rests, goal, outcome, remarks, approvedAt, closedAt);
     }
 
+    Year reportRecalled() {
+        mustBe(YearStatus.REPORTED);
+        return with(YearStatus.APPROVED, reported, rests, goal, outcome, remarks, approvedAt, closedAt);
+    }
+
     Year closed(Instant at) {
         return with(YearStatus.CLOSED, reported, false, goal, outcome, remarks, approvedAt, at);
     }

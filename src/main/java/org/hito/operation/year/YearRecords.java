@@ -34,6 +34,7 @@ public class YearRecords implements RecordDeclaration {
 
     static final String PERIODS_CHANGED = "operation.year-periods-changed";
     static final String PLAN_RECALLED = "operation.year-plan-recalled";
+    static final String REPORT_RECALLED = "operation.year-report-recalled";
     static final String PERIODS = "reportingPeriods";
 
     private static final Pattern YEAR_PAGE = Pattern.compile("/initiatives/([^/]+)/years/\\d+(/actions/[^/]+)?");
@@ -97,6 +98,7 @@ public class YearRecords implements RecordDeclaration {
                         "operation.year-decided",
                         "operation.year-ended",
                         PLAN_RECALLED,
+                        REPORT_RECALLED,
                         PERIODS_CHANGED)
                 .with(yearEvents())
                 .processes(READERS, "operating-year")

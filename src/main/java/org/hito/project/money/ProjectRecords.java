@@ -96,22 +96,24 @@ class ProjectRecords implements RecordDeclaration {
             "project.reopened",
             "project.resumed",
             "project.taken-up",
+            "project.submission-recalled",
             "project.put-off",
             "project.handed-over",
             "project.ended-with-initiative");
 
     /** What a project does after a decision at its gate, and after what moves it without one. */
-    private static final Map<String, String> MOVED = Map.of(
-            "GO", GO,
-            "RECYCLE", GO,
-            "HOLD", HOLD,
-            "KILL", KILL,
-            "project.reopened", GO,
-            "project.resumed", GO,
-            "project.taken-up", GO,
-            "project.put-off", HOLD,
-            "project.handed-over", KILL,
-            "project.ended-with-initiative", KILL);
+    private static final Map<String, String> MOVED = Map.ofEntries(
+            Map.entry("GO", GO),
+            Map.entry("RECYCLE", GO),
+            Map.entry("HOLD", HOLD),
+            Map.entry("KILL", KILL),
+            Map.entry("project.reopened", GO),
+            Map.entry("project.resumed", GO),
+            Map.entry("project.taken-up", GO),
+            Map.entry("project.submission-recalled", GO),
+            Map.entry("project.put-off", HOLD),
+            Map.entry("project.handed-over", KILL),
+            Map.entry("project.ended-with-initiative", KILL));
 
     private final TrailedRows rows;
     private final ProjectAccess access;
@@ -199,6 +201,7 @@ class ProjectRecords implements RecordDeclaration {
                                 "project.stage-entered",
                                 "project.stop-less",
                                 "project.stop-over",
+                                "project.submission-recalled",
                                 "project.taken-up")
                         .with(projectEvents())
                         .processes(READERS, "project-gating", "project-stage")

@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.ExternalTaskService;
+import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.TaskService;
 import org.camunda.bpm.engine.exception.NullValueException;
 import org.camunda.bpm.engine.impl.context.Context;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.ModelIncidents.Origin;
@@ -37,6 +39,7 @@ class CamundaProcesses implements Processes {
     private final CurrentActor actor;
     private final JdbcClient jdbc;
     private final ExternalTaskService externalTasks;
+    private final RepositoryService repository;
 
     CamundaProcesses(
             RuntimeService runtime,
@@ -45,7 +48,7 @@ class CamundaProcesses implements Processes {
             ModelIncidents incidents,
             CurrentActor actor,
             JdbcClient jdbc,
-            ExternalTaskService externalTasks) {
+            ExternalTaskService externalTasks, RepositoryService repository) {
         this.runtime = runtime;
         this.tasks = tasks;
         this.tree = tree;
@@ -53,6 +56,7 @@ class CamundaProcesses implements Processes {
         this.actor = actor;
         this.jdbc = jdbc;
         this.externalTasks = externalTasks;
+        this.repository = repository;
     }
 
     @Override
@@ -100,6 +104,42 @@ class CamundaProcesses implements Processes {
             instances.forEach(it -> runtime.deleteProcessInstance(it, "ended"));
             return true;
         });
+    }
+
+    @Override
+    public boolean returnToTask(String form, String calledProcess, String businessKey) {
+        Optional<Caller> caller = runningInstance(calledProcess, businessKey).flatMap(this::caller);
+        while (caller.isPresent()) {
+            Caller at = caller.get();
+            Optional<UserTask> task = repository.getBpmnModelInstance(at.definition()).getModelElementsByType(UserTask.class).stream()
+                    .filter(it -> form.equals(it.getCamundaFormRef()))
+                    .findFirst();
+            if (task.isPresent()) {
+                return actor.asProcess(() -> {
+                    runtime.createProcessInstanceModification(at.instance())
+                            .startBeforeActivity(task.get().getId())
+                            .cancelActivityInstance(at.activity())
+                            .execute();
+                    return true;
+                });
+            }
+            caller = caller(at.instance());
+        }
+        return false;
+    }
+
+    /** @param activity the instance of its call activity */
+    private record Caller(String instance, String definition, String activity) {}
+
+    private Optional<Caller> caller(String instance) {
+        return jdbc.sql(
+                        """
+                        SELECT s.proc_inst_id_, s.proc_def_id_, s.act_inst_id_
+                        FROM act_ru_execution e JOIN act_ru_execution s ON s.id_ = e.super_exec_ WHERE e.id_ = ?
+                        """)
+                .param(instance)
+                .query((row, n) -> new Caller(row.getString(1), row.getString(2), row.getString(3)))
+                .optional();
     }
 
     @Override

@@ -25,6 +25,12 @@ public interface Processes {
     /** Ends the instances of those keys behind which no other process waits; their tasks are gone. What others called ends with them. */
     void end(String process, Collection<String> businessKeys);
 
+    /**
+     * Cancels a called process, and opens the user task with this form again in the nearest calling process that has one. Every
+     * instance stays in its model. Returns false, and changes nothing, if no caller has such a task.
+     */
+    boolean returnToTask(String form, String calledProcess, String businessKey);
+
     /** Completes a user task; {@link org.hito.platform.StateMoved} if it is gone. */
     void completeTask(String task, Map<String, Object> facts);
 

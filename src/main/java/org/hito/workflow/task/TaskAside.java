@@ -18,6 +18,11 @@ public interface TaskAside {
 
     List<Section> beside(TaskFacts task);
 
+    /** Replaces the model's documentation of the task where that does not fit the case, in the user's language. */
+    default Optional<String> instructions(TaskFacts task) {
+        return Optional.empty();
+    }
+
     /** What the user should know before completing the task, in the user's language. */
     default List<String> warnings(TaskFacts task) {
         return List.of();

@@ -107,7 +107,11 @@ public class TaskPage {
                 myTasks.view(id),
                 state(row),
                 holder(row),
-                models.documentation(row.processDefinition(), row.element(), LocaleContextHolder.getLocale()),
+                visible.stream()
+                        .flatMap(it -> it.instructions(row.facts()).stream())
+                        .findFirst()
+                        .orElseGet(() -> models.documentation(
+                                row.processDefinition(), row.element(), LocaleContextHolder.getLocale())),
                 next(row),
                 task.draftSavedAt(),
                 visible.stream()

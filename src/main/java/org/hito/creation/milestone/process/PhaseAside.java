@@ -9,6 +9,7 @@ import org.hito.creation.phase.FormTitles;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Remarks;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
 import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
@@ -46,6 +47,15 @@ class PhaseAside implements TaskAside {
         sections.add(new Section(text("creation.aside.remarks", round), true, remarks(initiative, phase.get(), round)));
         sections.add(new Section(text("creation.aside.dossier"), false, steps(initiative, phase.get())));
         return sections;
+    }
+
+    /** A recall follows the path of a return, whose task says that the council returned the milestone. */
+    @Override
+    public Optional<String> instructions(TaskFacts task) {
+        return PhaseModels.phase(task.process())
+                .filter(it -> task.form().equals("answer-remarks") && task.initiative() != null)
+                .filter(it -> initiatives.get(task.initiativeId()).milestone(it).status() == MilestoneStatus.PENDING)
+                .map(it -> text("creation.recalled.instructions"));
     }
 
     private List<Line> remarks(UUID initiative, Phase phase, int round) {

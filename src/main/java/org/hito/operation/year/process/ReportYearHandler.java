@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.operation.year.AskAboutYear;
 import org.hito.operation.year.ReportDraft;
+import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
@@ -17,16 +18,22 @@ class ReportYearHandler implements FormHandler<ReportYearForm> {
     private final ReportDraft draft;
     private final AskAboutYear ask;
     private final JsonMapper json;
+    private final FormEntries entries;
 
-    ReportYearHandler(ReportDraft draft, AskAboutYear ask, JsonMapper json) {
+    ReportYearHandler(ReportDraft draft, AskAboutYear ask, JsonMapper json, FormEntries entries) {
         this.draft = draft;
         this.ask = ask;
         this.json = json;
+        this.entries = entries;
     }
 
     @Override
     public FormPrefill prefill(TaskFacts task) {
-        return FormPrefill.of(json.createObjectNode().put("summary", draft.of(UUID.fromString(task.businessKey()))));
+        // After a recall, the director goes on from what was submitted.
+        String summary = entries.newestAbout(task.businessKey(), task.form())
+                .map(it -> it.data().path("summary").asString(""))
+                .orElseGet(() -> draft.of(UUID.fromString(task.businessKey())));
+        return FormPrefill.of(json.createObjectNode().put("summary", summary));
     }
 
     @Override

@@ -1,0 +1,48 @@
+package org.hito.project.gate;
+
+import java.util.Optional;
+import org.hito.audit.Trail;
+import org.hito.council.item.Item;
+import org.hito.council.item.ItemKind;
+import org.hito.council.round.Recallable;
+import org.hito.project.register.ProjectSheets;
+import org.hito.project.register.ProjectTrail;
+import org.hito.project.register.Projects;
+import org.springframework.stereotype.Component;
+
+/** Reopens the formulation of a project that was recalled from the council. A return would send it back to the previous gate. */
+@Component
+class GateRecall implements Recallable {
+
+    private final Projects projects;
+    private final ProjectSheets sheets;
+    private final Trail trail;
+
+    GateRecall(Projects projects, ProjectSheets sheets, Trail trail) {
+        this.projects = projects;
+        this.sheets = sheets;
+        this.trail = trail;
+    }
+
+    @Override
+    public boolean covers(Item item) {
+        return item.kind() == ItemKind.PROJECT && sheets.ofItem(item.id()).isPresent();
+    }
+
+    /** A project that waited for an adjourned vote becomes active again. */
+    @Override
+    public void recalled(Item item, String grounds) {
+        projects.change(sheets.ofItem(item.id()).orElseThrow().project(), project -> {
+            project.adjourned(false);
+            trail.record(ProjectTrail.moved(project, "project.submission-recalled")
+                    .with("item", item.id().toString())
+                    .with("grounds", grounds));
+            return project;
+        });
+    }
+
+    @Override
+    public Optional<String> reopenedForm() {
+        return Optional.of("formulate-project");
+    }
+}
