@@ -1,9 +1,13 @@
 package org.hito.annulment;
 
+import java.time.Clock;
+import java.util.Optional;
+import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
 import org.hito.command.SentGrounds;
+import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
 
 /** Annuls a record that was entered by mistake. Its page explains the effect, and so is its own confirmation. */
@@ -12,14 +16,18 @@ import org.hito.platform.Permission;
         summary = "Annul a record that was entered by mistake, with reasons",
         page = "/records/{type}/{id}/annul",
         customPage = true)
-public class AnnulRecord implements InputCommand<AnyRecord, SentGrounds, Annulment> {
+public class AnnulRecord implements InputCommand<AnyRecord, SentGrounds, AnnulmentResult> {
 
     private final AnyRecords records;
     private final Annulments annulments;
+    private final CurrentActor actor;
+    private final Clock clock;
 
-    AnnulRecord(AnyRecords records, Annulments annulments) {
+    AnnulRecord(AnyRecords records, Annulments annulments, CurrentActor actor, Clock clock) {
         this.records = records;
         this.annulments = annulments;
+        this.actor = actor;
+        this.clock = clock;
     }
 
     @Override
@@ -28,10 +36,15 @@ public class AnnulRecord implements InputCommand<AnyRecord, SentGrounds, Annulme
     }
 
     @Override
-    public Annulment execute(AnyRecord subject, SentGrounds input, InputCheck check) {
+    public AnnulmentResult execute(AnyRecord subject, SentGrounds input, InputCheck check) {
         String grounds = check.grounds(input.grounds());
         check.validate();
+        Optional<UUID> item = subject.askCouncil(grounds);
+        if (item.isPresent()) {
+            return new AnnulmentResult(
+                    subject.type(), subject.id(), null, subject.title(), grounds, null, actor.person(), clock.instant(), item.get());
+        }
         subject.annul(grounds);
-        return annulments.find(subject.type(), subject.id()).orElseThrow();
+        return AnnulmentResult.of(annulments.find(subject.type(), subject.id()).orElseThrow());
     }
 }

@@ -43,6 +43,14 @@ public interface Annullable<R> {
         return Permission.granted();
     }
 
+    /** Throws {@link DependentRecords} if other records are known to prevent the annulment. Its page says so beforehand. */
+    default void requireUnused(R record) {}
+
+    /** Asks the council if the annulment needs its approval, and returns the item. {@link #annul} is then not called. */
+    default Optional<UUID> askCouncil(R record, String grounds) {
+        return Optional.empty();
+    }
+
     /** Throws {@link DependentRecords} if other records depend on this one. Otherwise it calls {@link Annulments#add}. */
     void annul(R record, String grounds);
 

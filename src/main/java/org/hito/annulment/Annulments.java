@@ -168,4 +168,10 @@ public class Annulments {
                 .with("replacedBy", Objects.toString(replacedBy, null))
                 .with("annulledAt", now.toString()));
     }
+
+    /** Deletes the annulments of records whose rows are being deleted. The caller logs that. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void delete(List<UUID> records) {
+        jdbc.sql("DELETE FROM annulment WHERE record = ANY (?)").param(records.toArray(UUID[]::new)).update();
+    }
 }

@@ -19,6 +19,14 @@ public final class AnyRecord {
             return action.on(type, record);
         }
 
+        void requireUnused() {
+            type.requireUnused(record);
+        }
+
+        Optional<UUID> askCouncil(String grounds) {
+            return type.askCouncil(record, grounds);
+        }
+
         void annul(String grounds) {
             type.annul(record, grounds);
         }
@@ -76,6 +84,15 @@ public final class AnyRecord {
     /** What a correction needs in addition to {@link AnyRecords#permission}. */
     public Permission correctionPermission() {
         return apply(Annullable::correctionPermission);
+    }
+
+    /** Throws {@link DependentRecords} if other records are known to prevent the annulment. */
+    public void requireUnused() {
+        typed.requireUnused();
+    }
+
+    Optional<UUID> askCouncil(String grounds) {
+        return typed.askCouncil(grounds);
     }
 
     void annul(String grounds) {

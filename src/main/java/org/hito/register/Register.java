@@ -70,7 +70,8 @@ public final class Register implements Correctable<StoredRow> {
     private Rules rules = (stored, answers) -> List.of();
     private Consumer<StoredRow> lock = row -> {};
     private BiConsumer<StoredRow, ObjectNode> beforeSave = (row, columns) -> {};
-    private Consumer<StoredRow> beforeAnnul = row -> {};
+    private Optional<Consumer<StoredRow>> beforeAnnul = Optional.empty();
+    private Optional<Approval> approval = Optional.empty();
     private Consumer<StoredRow> afterChange = row -> {};
     private Set<String> parts = Set.of();
     private Announcement announcement = (row, columns, grounds) -> {};
@@ -197,7 +198,12 @@ public final class Register implements Correctable<StoredRow> {
 
     /** May throw, or end what runs for the record, such as a process. */
     public Register beforeAnnul(Consumer<StoredRow> hook) {
-        beforeAnnul = hook;
+        beforeAnnul = Optional.of(hook);
+        return this;
+    }
+
+    public Register approvedBy(Approval council) {
+        approval = Optional.of(council);
         return this;
     }
 
@@ -298,6 +304,11 @@ public final class Register implements Correctable<StoredRow> {
 
     @Override
     public UUID correct(StoredRow row, FormInput input, String grounds) {
+        return submit(row, input, grounds).id();
+    }
+
+    @Override
+    public Submitted submit(StoredRow row, FormInput input, String grounds) {
         ObjectNode sent = input.raw().deepCopy();
         TaskForms.Handed form = input.form();
         for (var choice : openChoices.entrySet()) {
@@ -311,15 +322,66 @@ public final class Register implements Correctable<StoredRow> {
         ObjectNode answers = input.validate(form, sent, ObjectNode.class, it -> rules.check(row, it));
         ObjectNode columns = fields.columns(input.form().schema(), answers);
         beforeSave.accept(row, columns);
+        Optional<UUID> item = approval.flatMap(it -> it.askToCorrect(row, columns, grounds));
+        if (!save(row, columns, grounds, input.evidence()) && item.isEmpty()) {
+            throw StateMoved.slip("problem.record-unchanged");
+        }
+        return new Submitted(row.id(), item.orElse(null));
+    }
+
+    /** Applies a correction that the council has approved. The caller holds the lock, and no permission is checked. */
+    public void correctApproved(UUID id, ObjectNode columns, String grounds) {
+        save(changes.get().stored(name, described(), id), columns, grounds, Map.of());
+    }
+
+    /** Returns false if nothing changed. */
+    private boolean save(StoredRow row, ObjectNode columns, String grounds, Map<String, String> evidence) {
         announcement.announce(row, columns, grounds);
-        changes.get().correct(name, described(), row, columns, partsWriter, grounds, input.evidence());
-        afterChange.accept(row);
-        return row.id();
+        boolean changed = changes.get().correct(name, described(), row, columns, partsWriter, grounds, evidence);
+        if (changed) {
+            afterChange.accept(row);
+        }
+        return changed;
+    }
+
+    @Override
+    public Optional<String> warning(StoredRow row) {
+        return approvalToAnnul(row).map(it -> "annul.needs-council");
+    }
+
+    /** A hook may remove what refers to the record, so with one the answer is known only after it has run. */
+    @Override
+    public void requireUnused(StoredRow row) {
+        if (beforeAnnul.isEmpty() || approvalToAnnul(row).isPresent()) {
+            changes.get().requireUnused(name, parts, row);
+        }
+    }
+
+    @Override
+    public Optional<UUID> askCouncil(StoredRow row, String grounds) {
+        return approvalToAnnul(row).map(it -> {
+            changes.get().requireUnused(name, parts, row);
+            return it.askToAnnul(row, grounds);
+        });
+    }
+
+    private Optional<Approval> approvalToAnnul(StoredRow row) {
+        return approval.filter(it -> !row.annulled() && it.isNeededToAnnul(row));
+    }
+
+    /** Whether another record refers to this one, and so prevents its annulment. */
+    public boolean isUsed(UUID id) {
+        return changes.get().isUsed(name, parts, id);
+    }
+
+    /** Applies an annulment that the council has approved. The caller holds the lock, and no permission is checked. */
+    public void annulApproved(UUID id, String grounds) {
+        annul(changes.get().stored(name, described(), id), grounds);
     }
 
     @Override
     public void annul(StoredRow row, String grounds) {
-        beforeAnnul.accept(row);
+        beforeAnnul.ifPresent(it -> it.accept(row));
         announcement.announce(row, JsonNodeFactory.instance.objectNode(), grounds);
         changes.get().annul(name, parts, row, grounds);
         afterChange.accept(row);

@@ -24,7 +24,6 @@ import org.hito.identity.Role;
 import org.hito.initiative.RecordAccess;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
-import org.hito.platform.StateMoved;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
@@ -136,8 +135,25 @@ class RowChanges {
         return new TaskForms.Handed(blank.form(), schema, stored, stored.deepCopy(), blank.topic(), Map.of());
     }
 
-    /** @param evidence the SHA-256 of each file in the form */
-    void correct(
+    /** The row, whoever the current user is. */
+    StoredRow stored(String name, String described, UUID id) {
+        return store.find(amendments.get(name).records().table(), described, id).orElseThrow();
+    }
+
+    void requireUnused(String name, Set<String> parts, StoredRow row) {
+        removal.requireUnused(amendments.get(name).records().table(), parts, row);
+    }
+
+    boolean isUsed(String name, Set<String> parts, UUID id) {
+        return removal.isUsed(amendments.get(name).records().table(), parts, id);
+    }
+
+    /**
+     * Returns false if nothing changed.
+     *
+     * @param evidence the SHA-256 of each file in the form
+     */
+    boolean correct(
             String name,
             String described,
             StoredRow row,
@@ -149,8 +165,9 @@ class RowChanges {
         String table = declared.records().table();
         Amendments.Snapshot before = amendments.snapshot(declared, row.stream(), row.id());
         boolean partsChanged = partsWriter.test(row, columns);
-        if (!store.update(table, row.id(), columns) && !partsChanged) {
-            throw StateMoved.slip("problem.record-unchanged");
+        boolean rowChanged = !columns.isEmpty() && store.update(table, row.id(), columns);
+        if (!rowChanged && !partsChanged) {
+            return false;
         }
         Amendments.Snapshot after = amendments.snapshot(declared, row.stream(), row.id());
         String title = title(store.find(table, described, row.id()).orElseThrow());
@@ -162,6 +179,7 @@ class RowChanges {
                 title.equals(title(row))
                         ? entry.with(Annulments.TITLE, title)
                         : entry.changed(Annulments.TITLE, title(row), title));
+        return true;
     }
 
     void annul(String name, Set<String> parts, StoredRow row, String grounds) {

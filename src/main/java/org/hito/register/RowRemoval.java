@@ -32,6 +32,9 @@ class RowRemoval {
     /** Rows of a table, by an SQL condition on {@code :id}. */
     private record Selection(String table, String condition) {}
 
+    /** The rows to delete, and those that must not exist. */
+    private record Plan(List<Selection> own, List<Selection> others) {}
+
     private final JdbcClient jdbc;
     private final RecordTypes types;
     private final AnyRecords records;
@@ -48,21 +51,38 @@ class RowRemoval {
 
     /** Throws {@link DependentRecords} if rows outside the parts refer to the record. */
     void remove(String table, Set<String> parts, StoredRow row) {
-        List<Selection> own = new ArrayList<>();
-        List<Selection> others = new ArrayList<>();
-        collect(new Selection(table, "id = :id"), parts, own, others);
-        types.all(Aspect.Reference.class)
-                .forEach(it -> others.add(new Selection(it.table(), it.column() + " = :id AND " + it.condition())));
-        List<Dependent> dependents = others.stream()
+        Plan plan = plan(table, parts);
+        requireUnused(plan, row);
+        plan.own.forEach(it -> jdbc.sql("DELETE FROM %s WHERE %s".formatted(it.table, it.condition))
+                .param("id", row.id())
+                .update());
+    }
+
+    void requireUnused(String table, Set<String> parts, StoredRow row) {
+        requireUnused(plan(table, parts), row);
+    }
+
+    boolean isUsed(String table, Set<String> parts, UUID id) {
+        return plan(table, parts).others.stream().anyMatch(it -> !ids(it, id).isEmpty());
+    }
+
+    private void requireUnused(Plan plan, StoredRow row) {
+        List<Dependent> dependents = plan.others.stream()
                 .flatMap(it -> dependents(it, row).stream())
                 .distinct()
                 .toList();
         if (!dependents.isEmpty()) {
             throw new DependentRecords("problem.record-in-use", dependents);
         }
-        own.forEach(it -> jdbc.sql("DELETE FROM %s WHERE %s".formatted(it.table, it.condition))
-                .param("id", row.id())
-                .update());
+    }
+
+    private Plan plan(String table, Set<String> parts) {
+        List<Selection> own = new ArrayList<>();
+        List<Selection> others = new ArrayList<>();
+        collect(new Selection(table, "id = :id"), parts, own, others);
+        types.all(Aspect.Reference.class)
+                .forEach(it -> others.add(new Selection(it.table(), it.column() + " = :id AND " + it.condition())));
+        return new Plan(own, others);
     }
 
     /** Parts come before the rows that they refer to. */
@@ -99,10 +119,15 @@ class RowRemoval {
     }
 
     private List<Dependent> dependents(Selection rows, StoredRow row) {
+        return ids(rows, row.id()).stream().map(id -> dependent(rows.table, id, row)).toList();
+    }
+
+    /** A row without an id of its own has that of the record. */
+    private List<UUID> ids(Selection rows, UUID record) {
         String sql = "SELECT coalesce(to_jsonb(it) ->> 'id', '') FROM %s it WHERE %s LIMIT %d"
                 .formatted(rows.table, rows.condition, DependentRecords.MAX_LISTED);
-        return jdbc.sql(sql).param("id", row.id()).query(String.class).list().stream()
-                .map(id -> dependent(rows.table, Ids.find(String.valueOf(id)).orElse(row.id()), row))
+        return jdbc.sql(sql).param("id", record).query(String.class).list().stream()
+                .map(id -> Ids.find(String.valueOf(id)).orElse(record))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Map;
 import org.hito.annulment.AnnulRecord;
+import org.hito.annulment.AnnulmentResult;
 import org.hito.annulment.AnyRecord;
 import org.hito.annulment.AnyRecords;
 import org.hito.annulment.DependentRecords;
@@ -42,6 +43,11 @@ class AnnulmentPages {
         AnyRecord record = records.find(Target.of(request));
         records.permission(record).require();
         model.addAttribute("record", record);
+        try {
+            record.requireUnused();
+        } catch (DependentRecords prevented) {
+            model.addAttribute("refused", prevented).addAttribute("prevented", true);
+        }
         return "annulment/annul";
     }
 
@@ -54,9 +60,12 @@ class AnnulmentPages {
             RedirectAttributes flash) {
         Target target = Target.of(request);
         try {
-            String list = records.find(target).list();
-            commands.run(AnnulRecord.class, target, SentGrounds.of(grounds));
-            return new Redirect(list, Map.of()).notice("annul.done").send(flash);
+            AnyRecord record = records.find(target);
+            String list = record.list();
+            AnnulmentResult result = commands.run(AnnulRecord.class, target, SentGrounds.of(grounds));
+            return result.councilItem() == null
+                    ? new Redirect(list, Map.of()).notice("annul.done").send(flash)
+                    : new Redirect(record.page(), Map.of()).notice("annul.asked").send(flash);
         } catch (FormInvalid invalid) {
             response.setStatus(invalid.status().value());
             model.addAttribute("error", invalid.errors().get(0).message());

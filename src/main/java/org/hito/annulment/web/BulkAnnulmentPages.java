@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.hito.annulment.AnnulRecord;
+import org.hito.annulment.AnnulmentResult;
 import org.hito.annulment.AnyRecord;
 import org.hito.annulment.AnyRecords;
 import org.hito.command.Commands;
@@ -16,6 +17,7 @@ import org.hito.command.Target;
 import org.hito.form.FormInvalid;
 import org.hito.platform.AfterRequest;
 import org.hito.platform.ProblemException;
+import org.hito.platform.StateMoved;
 import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -67,7 +69,10 @@ class BulkAnnulmentPages {
         model.addAttribute("grounds", grounds);
         for (AnyRecord record : selected) {
             try {
-                commands.run(AnnulRecord.class, Target.of(record.id()).with("type", type), SentGrounds.of(grounds));
+                AnnulmentResult result = commands.run(AnnulRecord.class, Target.of(record.id()).with("type", type), SentGrounds.of(grounds));
+                if (result.councilItem() != null) {
+                    refused.add(new Selected(record, new StateMoved("annul.asked")));
+                }
             } catch (FormInvalid invalid) {
                 response.setStatus(invalid.status().value());
                 model.addAttribute("error", invalid.errors().get(0).message());

@@ -7,8 +7,10 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.council.item.Item;
 import org.hito.council.item.ItemKind;
 import org.hito.council.item.Successions;
+import org.hito.council.round.Recallable;
 import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
 import org.hito.results.indicator.Indicator;
@@ -21,7 +23,7 @@ import org.springframework.transaction.annotation.Transactional;
 
 /** Does what the council said of another baseline. */
 @Component
-class BaselineDecided {
+class BaselineDecided implements Recallable {
 
     private static final List<String> TEAM = List.of("director", "professional");
 
@@ -83,5 +85,23 @@ class BaselineDecided {
                 event,
                 Map.of("indicator", indicator.name(), "path", "/indicators/" + indicator.id()),
                 indicator.initiative());
+    }
+
+    @Override
+    public boolean covers(Item item) {
+        return item.kind() == ItemKind.STRATEGIC && changes.ofItem(item.id()).isPresent();
+    }
+
+    @Override
+    public void recalled(Item item, String grounds) {
+        BaselineChange it = changes.ofItem(item.id()).orElseThrow();
+        Indicator indicator = indicators.locked(it.indicator());
+        changes.decide(it.id(), BaselineChange.Status.REFUSED);
+        trail.record(TrailEntry.of(AuditStream.initiative(indicator.initiative()), "results.baseline-change-recalled")
+                .with("id", indicator.id().toString())
+                .with("indicator", indicator.name())
+                .with("baseline", it.baseline().value())
+                .with("day", it.baseline().on().toString())
+                .with("grounds", grounds));
     }
 }

@@ -85,7 +85,7 @@ class BaselineQuestion implements ComposedTitles {
                 say("results.item.follows"));
     }
 
-    private String said(Baseline it) {
+    String said(Baseline it) {
         return say("results.item.baseline", amounts.of(it.value()), moments.day(it.on()), it.source());
     }
 

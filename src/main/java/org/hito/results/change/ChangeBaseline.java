@@ -49,6 +49,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final TeamAccess access;
+    private final IndicatorChanges corrections;
 
     ChangeBaseline(
             BaselineChanges changes,
@@ -59,7 +60,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
             CurrentActor currentActor,
             CommunityCalendar calendar,
             Clock clock,
-            TeamAccess access) {
+            TeamAccess access, IndicatorChanges corrections) {
         this.changes = changes;
         this.question = question;
         this.initiatives = initiatives;
@@ -69,6 +70,7 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
         this.calendar = calendar;
         this.clock = clock;
         this.access = access;
+        this.corrections = corrections;
     }
 
     @Override
@@ -90,7 +92,8 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
                         () -> new StateMoved("problem.no-deciding-body"))
                 .unless(
                         changes.pending(it.id()).isPresent(),
-                        () -> new StateMoved("problem.baseline-change-pending", it.name()));
+                        () -> new StateMoved("problem.baseline-change-pending", it.name()))
+                .unless(corrections.pending(it).isPresent(), () -> new StateMoved("problem.indicator-change-pending", it.name()));
     }
 
     @Override

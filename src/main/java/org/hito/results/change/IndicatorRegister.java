@@ -6,12 +6,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PlainName;
-import org.hito.platform.StateMoved;
 import org.hito.register.Register;
 import org.hito.register.Registers;
 import org.hito.register.StoredRow;
@@ -22,50 +19,39 @@ import org.hito.results.indicator.Responsible;
 import org.hito.results.indicator.Target;
 import org.hito.results.indicator.TargetDays;
 import org.hito.results.measurement.LateMeasurements;
-import org.hito.results.measurement.Measurements;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
+import org.springframework.context.MessageSource;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/**
- * Corrects and annuls indicators. Once an indicator has a frozen baseline and a measurement, the team can no longer change how its
- * results so far are judged.
- */
+/** Corrects and annuls indicators. {@link IndicatorApproval} says which changes go to the council. */
 @Component
 class IndicatorRegister {
 
     private static final String NAME = "name";
     private static final String UNIT = "unit";
     private static final String RESPONSIBLE = "responsible";
-    private static final String TARGETS = "targets";
+    static final String TARGETS = "targets";
 
     private final Indicators indicators;
-    private final Measurements measurements;
     private final LateMeasurements late;
-    private final BaselineChanges proposals;
+    private final IndicatorApproval approval;
     private final Responsible responsible;
     private final TeamAccess team;
-    private final CommunityCalendar calendar;
+    private final MessageSource texts;
 
-    IndicatorRegister(
-            Indicators indicators,
-            Measurements measurements,
-            LateMeasurements late,
-            BaselineChanges proposals,
-            Responsible responsible,
-            TeamAccess team,
-            CommunityCalendar calendar) {
+    IndicatorRegister(Indicators indicators, LateMeasurements late, IndicatorApproval approval, Responsible responsible, TeamAccess team, MessageSource texts) {
         this.indicators = indicators;
-        this.measurements = measurements;
         this.late = late;
-        this.proposals = proposals;
+        this.approval = approval;
         this.responsible = responsible;
         this.team = team;
-        this.calendar = calendar;
+        this.texts = texts;
     }
 
     @Bean
@@ -88,20 +74,32 @@ class IndicatorRegister {
                         RESPONSIBLE,
                         "frequency",
                         TARGETS)
-                .prefilledBy(row ->
-                        new FormPrefill(null, Map.of("team", Responsible.options(responsible.of(row.initiative())))))
+                .prefilledBy(this::prefill)
                 .beforeShow(this::show)
                 .checkedBy(this::check)
                 .beforeSave(this::prepare)
                 .partsSavedBy(this::saveTargets)
-                .beforeAnnul(this::release)
+                .approvedBy(approval)
+                .beforeAnnul(row -> late.overtaken(row.id()))
                 .afterChange(row -> late.review(row.id()))
                 .parts(
                         "results_series",
                         "results_target",
                         "results_measurement",
                         "results_firm_value",
+                        "results_baseline_change",
+                        "results_late_measurement",
                         "results_next_measurement");
+    }
+
+    private FormPrefill prefill(StoredRow row) {
+        String help = texts.getMessage("results.correct.needs-council", null, LocaleContextHolder.getLocale());
+        return new FormPrefill(
+                null,
+                Map.of("team", Responsible.options(responsible.of(row.initiative()))),
+                null,
+                Map.of(),
+                approval.isJudged(indicators.seen(row.id())) ? Map.of(UNIT, help) : Map.of());
     }
 
     private void show(StoredRow row, ObjectNode columns) {
@@ -109,8 +107,12 @@ class IndicatorRegister {
         responsible.of(row.initiative()).stream()
                 .filter(it -> it.id().equals(indicator.responsible()))
                 .forEach(it -> columns.put(RESPONSIBLE, it.username()));
+        putTargets(columns, indicator.running().targets());
+    }
+
+    static void putTargets(ObjectNode columns, List<Target> values) {
         ArrayNode targets = columns.putArray(TARGETS);
-        indicator.running().targets().forEach(it -> targets.addObject()
+        values.forEach(it -> targets.addObject()
                 .put("value", new BigDecimal(it.value().stripTrailingZeros().toPlainString()))
                 .put("by", it.by().toString()));
     }
@@ -135,53 +137,23 @@ class IndicatorRegister {
     }
 
     private void prepare(StoredRow row, ObjectNode columns) {
-        Indicator indicator = indicators.seen(row.id());
         responsible.of(row.initiative()).stream()
                 .filter(it -> it.username().equals(columns.path(RESPONSIBLE).asString("")))
                 .findFirst()
                 .ifPresent(it -> columns.put(RESPONSIBLE, it.id().toString()));
-        boolean otherMeaning = Stream.of("subject", UNIT, "direction")
-                .anyMatch(it ->
-                        columns.has(it) && !row.text(it).equals(columns.path(it).asString("")));
-        boolean otherPastTargets = columns.has(TARGETS)
-                && !until(calendar.today(), indicator.running().targets())
-                        .equals(until(calendar.today(), targets(columns.path(TARGETS))));
-        if (otherMeaning || otherPastTargets) {
-            requireNotJudged(indicator);
-        }
-        if (otherMeaning && proposals.pending(row.id()).isPresent()) {
-            throw new StateMoved("problem.baseline-change-pending", indicator.name());
-        }
     }
 
     private boolean saveTargets(StoredRow row, ObjectNode columns) {
         JsonNode sent = columns.remove(TARGETS);
-        Indicator indicator = indicators.seen(row.id());
-        if (sent == null
-                || until(LocalDate.MAX, targets(sent))
-                        .equals(until(LocalDate.MAX, indicator.running().targets()))) {
+        Indicator indicator = indicators.ofTask(row.id());
+        if (sent == null || normalised(targets(sent)).equals(normalised(indicator.running().targets()))) {
             return false;
         }
         indicators.replaceTargets(indicator, targets(sent));
         return true;
     }
 
-    private void release(StoredRow row) {
-        Indicator indicator = indicators.seen(row.id());
-        requireNotJudged(indicator);
-        if (proposals.exist(row.id())) {
-            throw new StateMoved("problem.indicator-before-council", indicator.name());
-        }
-        late.overtaken(row.id());
-    }
-
-    private void requireNotJudged(Indicator indicator) {
-        if (indicator.baseline() != null && !measurements.of(indicator.id()).isEmpty()) {
-            throw new StateMoved("problem.indicator-measured", indicator.name());
-        }
-    }
-
-    private static List<Target> targets(JsonNode rows) {
+    static List<Target> targets(JsonNode rows) {
         return rows.valueStream()
                 .map(it -> new Target(
                         it.path("value").decimalValue(),
@@ -189,10 +161,9 @@ class IndicatorRegister {
                 .toList();
     }
 
-    /** The targets up to a day, in a form that ignores their order and trailing zeros. */
-    private static List<Target> until(LocalDate day, List<Target> targets) {
+    /** The targets in a form that ignores their order and trailing zeros. */
+    private static List<Target> normalised(List<Target> targets) {
         return targets.stream()
-                .filter(it -> !it.by().isAfter(day))
                 .map(it -> new Target(it.value().stripTrailingZeros(), it.by()))
                 .sorted(Comparator.comparing(Target::by).thenComparing(Target::value))
                 .toList();

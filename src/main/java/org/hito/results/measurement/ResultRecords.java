@@ -39,6 +39,7 @@ class ResultRecords implements RecordDeclaration {
     private static final String SOURCE = "source";
     private static final String ADOPTED = "results.baseline-change-adopted";
     private static final String REFUSED = "results.baseline-change-refused";
+    private static final String RECALLED = "results.baseline-change-recalled";
 
     /** Those from which on an indicator has another baseline. */
     private static final Set<String> BEGUN = Set.of("results.indicator-defined", "results.baseline-frozen", ADOPTED);
@@ -81,6 +82,13 @@ class ResultRecords implements RecordDeclaration {
                         "results.evaluation-design-changed",
                         "results.evaluation-designed",
                         "results.firms-measured",
+                        RECALLED,
+                        "results.indicator-annulment-asked",
+                        "results.indicator-change-adopted",
+                        "results.indicator-change-not-applied",
+                        "results.indicator-change-recalled",
+                        "results.indicator-change-refused",
+                        "results.indicator-correction-asked",
                         "results.indicator-defined",
                         "results.indicator-reassigned",
                         "results.measured",
@@ -173,7 +181,7 @@ class ResultRecords implements RecordDeclaration {
                 // a council that decides again leaves another entry
                 new Comparison(
                         INDICATOR,
-                        Set.of(ADOPTED, REFUSED),
+                        Set.of(ADOPTED, REFUSED, RECALLED),
                         List.of(ID),
                         List.of(STATUS, "baseline", "day"),
                         Match.SOME,

@@ -1,5 +1,6 @@
 package org.hito.workflow.correction;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,8 +42,12 @@ public class CorrectRecord
     /** @param data the fields to change, by the keys of the record's form. Null clears a field */
     public record RecordCorrection(@Nullable ObjectNode data, @Nullable String grounds) {}
 
-    /** @param id of the corrected record. For money it differs from the id in the request, whose entry is now annulled */
-    public record CorrectedRecord(String type, UUID id, String path) {}
+    /**
+     * @param id of the corrected record. For money it differs from the id in the request, whose entry is now annulled
+     * @param councilItem present only if the council was asked. The values that need its approval have not changed yet
+     */
+    public record CorrectedRecord(
+            String type, UUID id, String path, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID councilItem) {}
 
     /** A record's form as the page shows it, with the field for the reasons. */
     public record CorrectionForm(TaskForms.Handed form, @Nullable UUID initiative) {}
@@ -76,8 +81,8 @@ public class CorrectRecord
         }
 
         CorrectedRecord correct(FormInput input, String grounds) {
-            UUID id = type.correct(record, input, grounds);
-            return new CorrectedRecord(type.type(), id, type.page(type.find(id)));
+            Correctable.Submitted done = type.submit(record, input, grounds);
+            return new CorrectedRecord(type.type(), done.id(), type.page(type.find(done.id())), done.councilItem());
         }
     }
 

@@ -23,6 +23,17 @@ public interface Correctable<R> extends Annullable<R> {
     /** Validates the input and stores it. Returns the id of the corrected record, which is a new one if the old one is annulled. */
     UUID correct(R record, FormInput input, String grounds);
 
+    /**
+     * @param id as {@link #correct} returns it
+     * @param councilItem on which the council decides about part of the correction, or null
+     */
+    record Submitted(UUID id, @Nullable UUID councilItem) {}
+
+    /** Like {@link #correct}. A type overrides it if some of its changes need the council's approval. */
+    default Submitted submit(R record, FormInput input, String grounds) {
+        return new Submitted(correct(record, input, grounds), null);
+    }
+
     /** Other names that the API accepts for fields of the form. */
     default Map<String, String> aliases(R record) {
         return Map.of();

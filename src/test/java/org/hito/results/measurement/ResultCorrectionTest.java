@@ -3,10 +3,15 @@ package org.hito.results.measurement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.camunda.bpm.engine.TaskService;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
+import org.hito.council.round.Round;
+import org.hito.council.rule.Vote;
+import org.hito.creation.phase.CreationScene;
 import org.hito.finance.MoneyScene;
 import org.hito.initiative.Initiatives;
 import org.hito.testing.HitoTest;
@@ -31,6 +36,9 @@ class ResultCorrectionTest {
     @Autowired
     JdbcClient jdbc;
 
+    @Autowired
+    CreationScene creation;
+
     private MoneyScene scene;
     private String indicator;
 
@@ -49,14 +57,74 @@ class ResultCorrectionTest {
     }
 
     @Test
-    void aMeasuredIndicatorKeepsWhatItIsJudgedBy() {
-        String measurement = measure(12, scene.today);
+    void theCouncilDecidesOnAChangeOfWhatAnIndicatorIsJudgedBy() {
+        measure(12, scene.today);
+        assertThat(scene.page("/records/indicator/" + indicator + "/correct")).contains("el cambio pasa al consejo");
 
-        assertThat(scene.correct(409, "indicator", indicator, "unit", "%").toString())
-                .contains("consejo");
-        scene.correct(409, "indicator", indicator, "direction", "DOWN");
-        scene.correct(409, "indicator", indicator, "targets", IndicatorSample.targets(scene, 11, 20));
+        JsonNode asked = correct("name", "Sellos", "unit", "sedes", "direction", "DOWN", "targets", targets(11, 20));
+
+        Round round = creation.openRound(scene.stage);
+        assertThat(asked.path("councilItem").asString()).isEqualTo(round.item().id().toString());
+        assertThat(scene.api.page(creation.chair(scene.stage), "/rounds/" + round.id()))
+                .contains("de «empresas» a «sedes»", "de «Aumentar» a «Disminuir»", "11 (", MoneyScene.GROUNDS);
+        assertThat(scene.page("/indicators/" + indicator)).contains("en estudio del consejo", "/rounds/" + round.id());
+        assertThat(read().path("name").asString()).isEqualTo("Sellos");
+        assertThat(read().path("unit").asString()).isEqualTo("empresas");
+        assertThat(read().at("/targets/0/value").asInt()).isEqualTo(12);
+        assertThat(read().path("may").toString()).doesNotContain("change");
+        scene.correct(409, "indicator", indicator, "unit", "plantas");
         scene.annul(409, "indicator", indicator);
+        correct("targets", targets(12, 25));
+        raisesNoAlarm();
+
+        creation.council(scene.stage, Vote.APPROVE);
+
+        assertThat(read().path("unit").asString()).isEqualTo("sedes");
+        assertThat(read().path("direction").asString()).isEqualTo("DOWN");
+        assertThat(read().path("targets").findValuesAsString("value")).containsExactly("11", "25");
+        assertThat(scene.page("/records/indicator/" + indicator)).contains("empresas", MoneyScene.GROUNDS);
+        assertThat(scene.page("/indicators/" + indicator)).doesNotContain("en estudio del consejo");
+        assertThat(history()).contains("aprobar una corrección", "El consejo aprobó el cambio");
+    }
+
+    @Test
+    void aRejectedOrRecalledRequestChangesNothing() {
+        measure(12, scene.today);
+        correct("targets", targets(11, 20));
+        creation.council(scene.stage, Vote.REJECT);
+        scene.annul(200, "indicator", indicator);
+        recall();
+        proposeBaseline();
+        scene.correct(409, "indicator", indicator, "unit", "sedes");
+        recall();
+
+        assertThat(read().at("/targets/0/value").asInt()).isEqualTo(12);
+        assertThat(read().path("may").toString()).contains("change");
+        assertThat(history()).contains("no aprobó el cambio", "retiró la solicitud", "retiró la propuesta");
+    }
+
+    @Test
+    void theCouncilDecidesOnTheAnnulmentOfAMeasuredIndicator() {
+        proposeBaseline();
+        creation.council(scene.stage, Vote.APPROVE);
+        measure(12, scene.today);
+        String annul = "/records/indicator/" + indicator + "/annul";
+        assertThat(scene.page(annul)).contains("necesita la aprobación del consejo");
+
+        scene.send(302, annul, "grounds", MoneyScene.GROUNDS);
+        assertThat(creation.openRound(scene.stage).item().title()).isEqualTo("Anulación del indicador Empresas certificadas");
+        assertThat(read().at("/last/value").asInt()).isEqualTo(12);
+        creation.council(scene.stage, Vote.APPROVE);
+
+        scene.api.call(404, scene.stage.director(), "GET /api/indicators/" + indicator, null);
+        assertThat(scene.page("/records/indicator/" + indicator)).contains(MoneyScene.GROUNDS);
+        assertThat(scene.get("/api/notices").toString()).contains("ya se aplicó");
+        assertThat(history()).contains("aprobar la anulación");
+    }
+
+    @Test
+    void theRestOfAMeasuredIndicatorIsCorrectedAtOnce() {
+        String measurement = measure(12, scene.today);
         scene.correct(200, "indicator", indicator, "targets", IndicatorSample.targets(scene, 12, 25));
         scene.correct(200, "indicator", indicator, "name", "Empresas con sello", "source", "Auditoría");
 
@@ -127,6 +195,32 @@ class ResultCorrectionTest {
                     .params(status, scene.stage.initiative())
                     .update();
         }
+    }
+
+    private JsonNode correct(Object... changes) {
+        return scene.correct(200, "indicator", indicator, changes);
+    }
+
+    private List<Map<String, Object>> targets(int past, int future) {
+        return IndicatorSample.targets(scene, past, future);
+    }
+
+    private void proposeBaseline() {
+        Map<String, Object> data = Map.of(
+                "baseline", 8,
+                "baselineDate", scene.today.minusMonths(2),
+                "baselineSource", "Censo",
+                "grounds", "Hay un censo.",
+                "targets", targets(12, 20));
+        scene.submit(200, "/api/indicators/" + indicator + "/baseline-changes", data);
+    }
+
+    private void recall() {
+        scene.post(200, "/api/rounds/" + creation.openRound(scene.stage).id() + "/recall", Map.of("grounds", "Fue un error."));
+    }
+
+    private String history() {
+        return scene.page("/initiatives/" + scene.stage.initiative() + "/history");
     }
 
     private long openTasks() {

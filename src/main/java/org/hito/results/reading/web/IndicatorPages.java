@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import org.hito.command.Commands;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundStatus;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.identity.People;
@@ -18,7 +19,9 @@ import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.RecordList;
 import org.hito.platform.web.ListExport;
+import org.hito.results.change.BaselineChange;
 import org.hito.results.change.BaselineChanges;
+import org.hito.results.change.IndicatorChanges;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.results.reading.IndicatorChart;
@@ -45,6 +48,7 @@ class IndicatorPages {
     private final Documents documents;
     private final Commands commands;
     private final Lists lists;
+    private final IndicatorChanges corrections;
 
     IndicatorPages(
             ReadIndicators reading,
@@ -55,7 +59,7 @@ class IndicatorPages {
             People people,
             Documents documents,
             Commands commands,
-            Lists lists) {
+            Lists lists, IndicatorChanges corrections) {
         this.reading = reading;
         this.indicators = indicators;
         this.changes = changes;
@@ -65,6 +69,7 @@ class IndicatorPages {
         this.documents = documents;
         this.commands = commands;
         this.lists = lists;
+        this.corrections = corrections;
     }
 
     @GetMapping
@@ -91,7 +96,10 @@ class IndicatorPages {
         model.addAttribute(
                 "asked",
                 changes.pending(indicator.id())
-                        .flatMap(it -> rounds.last(it.item()))
+                        .map(BaselineChange::item)
+                        .or(() -> corrections.pending(indicator))
+                        .flatMap(rounds::last)
+                        .filter(it -> it.end().status() != RoundStatus.WITHDRAWN)
                         .map(Round::id)
                         .orElse(null));
         values(read).writable(may.contains("measure")).addTo(model);

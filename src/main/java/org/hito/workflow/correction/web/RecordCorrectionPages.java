@@ -57,9 +57,11 @@ class RecordCorrectionPages {
         StartFormPage.editing(shown.form(), model);
         return page.sent(around(record, shown), shown.form(), upload, model, data -> {
             try {
-                String next = commands.run(CorrectRecord.class, target, CorrectRecord.fromPage(shown.form(), data))
-                        .path();
-                return new Redirect(next, Map.of()).notice("correct.done").send(flash);
+                CorrectRecord.CorrectedRecord done =
+                        commands.run(CorrectRecord.class, target, CorrectRecord.fromPage(shown.form(), data));
+                return new Redirect(done.path(), Map.of())
+                        .notice(done.councilItem() == null ? "correct.done" : "correct.asked")
+                        .send(flash);
             } catch (FormInvalid invalid) {
                 throw CorrectRecord.onPage(invalid);
             }

@@ -1,0 +1,17 @@
+package org.hito.register;
+
+import java.util.Optional;
+import java.util.UUID;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Sends some changes of a record to the council. Once it agrees, {@link Register#correctApproved} or {@link Register#annulApproved} applies them. */
+public interface Approval {
+
+    /** Removes the values that need approval from the columns, and asks the council about them. Empty if there are none. */
+    Optional<UUID> askToCorrect(StoredRow row, ObjectNode columns, String grounds);
+
+    boolean isNeededToAnnul(StoredRow row);
+
+    /** Returns the council's item. */
+    UUID askToAnnul(StoredRow row, String grounds);
+}

@@ -1,0 +1,104 @@
+package org.hito.results.change;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.round.PutToVote;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.StateMoved;
+import org.hito.register.Approval;
+import org.hito.register.StoredRow;
+import org.hito.results.indicator.Indicator;
+import org.hito.results.indicator.Indicators;
+import org.hito.results.indicator.Target;
+import org.hito.results.measurement.Measurements;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Once an indicator has a frozen baseline and a measurement, the council decides on whatever changes how its results so far are judged. */
+@Component
+class IndicatorApproval implements Approval {
+
+    private static final List<String> MEANING = List.of("subject", "unit", "direction");
+
+    private final Indicators indicators;
+    private final Measurements measurements;
+    private final BaselineChanges baselines;
+    private final IndicatorChanges changes;
+    private final IndicatorQuestion question;
+    private final PutToVote council;
+    private final CurrentActor actor;
+    private final CommunityCalendar calendar;
+
+    IndicatorApproval(Indicators indicators, Measurements measurements, BaselineChanges baselines, IndicatorChanges changes, IndicatorQuestion question, PutToVote council, CurrentActor actor, CommunityCalendar calendar) {
+        this.indicators = indicators;
+        this.measurements = measurements;
+        this.baselines = baselines;
+        this.changes = changes;
+        this.question = question;
+        this.council = council;
+        this.actor = actor;
+        this.calendar = calendar;
+    }
+
+    boolean isJudged(Indicator indicator) {
+        return indicator.baseline() != null && !measurements.of(indicator.id()).isEmpty();
+    }
+
+    /** All changed targets go to the council with the rest, because they may be meant in the new unit. */
+    @Override
+    public Optional<UUID> askToCorrect(StoredRow row, ObjectNode columns, String grounds) {
+        Indicator indicator = indicators.ofTask(row.id());
+        Map<String, String> meaning = MEANING.stream()
+                .filter(it -> columns.has(it) && !row.text(it).equals(columns.path(it).asString("")))
+                .collect(Collectors.toMap(it -> it, it -> columns.path(it).asString("")));
+        List<Target> targets = columns.has(IndicatorRegister.TARGETS)
+                ? IndicatorRegister.targets(columns.path(IndicatorRegister.TARGETS))
+                : indicator.running().targets();
+        IndicatorChange change = IndicatorChange.correction(indicator, meaning, targets, grounds, actor.person());
+        boolean pastTargets = Stream.concat(change.removedTargets().stream(), change.addedTargets().stream())
+                .anyMatch(it -> !it.by().isAfter(calendar.today()));
+        if (meaning.isEmpty() && !pastTargets) {
+            return Optional.empty();
+        }
+        requireNothingPending(indicator);
+        if (!isJudged(indicator)) {
+            return Optional.empty();
+        }
+        columns.remove(MEANING).remove(IndicatorRegister.TARGETS);
+        return Optional.of(ask(indicator, change));
+    }
+
+    /** The council also decides if it was ever asked about the indicator's baseline. */
+    @Override
+    public boolean isNeededToAnnul(StoredRow row) {
+        Indicator indicator = indicators.ofTask(row.id());
+        return isJudged(indicator) || baselines.exist(row.id()) || changes.pending(indicator).isPresent();
+    }
+
+    @Override
+    public UUID askToAnnul(StoredRow row, String grounds) {
+        Indicator indicator = indicators.ofTask(row.id());
+        requireNothingPending(indicator);
+        return ask(indicator, IndicatorChange.annulment(indicator, grounds, actor.person()));
+    }
+
+    private void requireNothingPending(Indicator indicator) {
+        if (baselines.pending(indicator.id()).isPresent()) {
+            throw new StateMoved("problem.baseline-change-pending", indicator.name());
+        }
+        if (changes.pending(indicator).isPresent()) {
+            throw new StateMoved("problem.indicator-change-pending", indicator.name());
+        }
+    }
+
+    private UUID ask(Indicator indicator, IndicatorChange change) {
+        UUID item = council.execute(question.about(indicator, change));
+        changes.add(indicator.initiative(), item, change);
+        return item;
+    }
+}

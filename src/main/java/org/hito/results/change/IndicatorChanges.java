@@ -1,0 +1,90 @@
+package org.hito.results.change;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.ChangeLog;
+import org.hito.audit.History;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.platform.Ids;
+import org.hito.results.indicator.Indicator;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Keeps the changes of indicators that were put to the council. They are read from the audit log, so nobody can alter one unnoticed. */
+@Component
+public class IndicatorChanges {
+
+    static final String CORRECTION_ASKED = "results.indicator-correction-asked";
+    static final String ANNULMENT_ASKED = "results.indicator-annulment-asked";
+    static final String ADOPTED = "results.indicator-change-adopted";
+    static final String REFUSED = "results.indicator-change-refused";
+    static final String NOT_APPLIED = "results.indicator-change-not-applied";
+    static final String RECALLED = "results.indicator-change-recalled";
+
+    private static final List<String> ASKED = List.of(CORRECTION_ASKED, ANNULMENT_ASKED);
+    private static final String ITEM = "item";
+    private static final String CHANGE = "change";
+
+    /** Only the latest request can be open. Few entries follow it, because each is a new decision on an earlier one. */
+    private static final int LATEST = 20;
+
+    private final History history;
+    private final Trail trail;
+    private final JsonMapper json;
+
+    IndicatorChanges(History history, Trail trail, JsonMapper json) {
+        this.history = history;
+        this.trail = trail;
+        this.json = json;
+    }
+
+    /** The item of the request on which the council has not decided yet. */
+    public Optional<UUID> pending(Indicator indicator) {
+        if (indicator.baseline() == null) {
+            return Optional.empty();
+        }
+        ChangeLog log = ChangeLog.ofInitiative(
+                indicator.initiative(), CORRECTION_ASKED, ANNULMENT_ASKED, ADOPTED, REFUSED, NOT_APPLIED, RECALLED);
+        Set<String> ended = new HashSet<>();
+        for (HistoryEntry entry : history.of(log.about(indicator.id()), LATEST)) {
+            String item = String.valueOf(Objects.requireNonNull(entry.data()).get(ITEM));
+            if (ASKED.contains(entry.event())) {
+                return Ids.find(item).filter(it -> !ended.contains(item));
+            }
+            ended.add(item);
+        }
+        return Optional.empty();
+    }
+
+    Optional<IndicatorChange> ofItem(UUID initiative, UUID item) {
+        return ASKED.stream()
+                .flatMap(it -> history.find(AuditStream.initiative(initiative), it, ITEM, item.toString()).stream())
+                .findFirst()
+                .map(it -> json.convertValue(Objects.requireNonNull(it.data()).get(CHANGE), IndicatorChange.class));
+    }
+
+    boolean isAdopted(UUID initiative, UUID item) {
+        return history.find(AuditStream.initiative(initiative), ADOPTED, ITEM, item.toString()).isPresent();
+    }
+
+    void add(UUID initiative, UUID item, IndicatorChange change) {
+        trail.record(entry(change.annuls() ? ANNULMENT_ASKED : CORRECTION_ASKED, initiative, item, change)
+                .with("grounds", change.grounds())
+                .with(CHANGE, json.readValue(json.writeValueAsString(change), Map.class)));
+    }
+
+    static TrailEntry entry(String event, UUID initiative, UUID item, IndicatorChange change) {
+        return TrailEntry.of(AuditStream.initiative(initiative), event)
+                .with("id", change.id().toString())
+                .with("indicator", change.indicatorName())
+                .with(ITEM, item.toString());
+    }
+}

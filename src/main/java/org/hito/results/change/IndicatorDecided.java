@@ -1,0 +1,118 @@
+package org.hito.results.change;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.audit.Trail;
+import org.hito.council.item.Item;
+import org.hito.council.item.ItemKind;
+import org.hito.council.item.Successions;
+import org.hito.council.round.Recallable;
+import org.hito.council.round.RoundClosed;
+import org.hito.council.rule.Outcome;
+import org.hito.platform.Actor;
+import org.hito.platform.CurrentActor;
+import org.hito.register.Register;
+import org.hito.results.indicator.Indicator;
+import org.hito.results.indicator.Indicators;
+import org.hito.workflow.task.Notices;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Applies the council's decision on the correction or the annulment of an indicator. */
+@Component
+class IndicatorDecided implements Recallable {
+
+    private static final List<String> TEAM = List.of("director", "professional");
+
+    private final IndicatorChanges changes;
+    private final Indicators indicators;
+    private final Register register;
+    private final Successions successions;
+    private final Notices notices;
+    private final CurrentActor actor;
+    private final Trail trail;
+    private final JsonMapper json;
+
+    IndicatorDecided(IndicatorChanges changes, Indicators indicators, Register indicatorCorrectionRegister, Successions successions, Notices notices, CurrentActor actor, Trail trail, JsonMapper json) {
+        this.changes = changes;
+        this.indicators = indicators;
+        this.register = indicatorCorrectionRegister;
+        this.successions = successions;
+        this.notices = notices;
+        this.actor = actor;
+        this.trail = trail;
+        this.json = json;
+    }
+
+    @EventListener
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void on(RoundClosed event) {
+        UUID initiative = event.initiative();
+        if (event.kind() == ItemKind.STRATEGIC && initiative != null) {
+            UUID item = original(event.item());
+            changes.ofItem(initiative, item).ifPresent(it -> decide(initiative, item, it, event.outcome()));
+        }
+    }
+
+    /** A reopened decision has a new item, which supersedes the one with the request. */
+    private UUID original(UUID item) {
+        Successions.Link earlier = successions.of(List.of(item)).earlier().get(item);
+        return earlier == null ? item : original(earlier.item());
+    }
+
+    /** A change that was applied stays, whatever is decided later. */
+    private void decide(UUID initiative, UUID item, IndicatorChange change, Outcome outcome) {
+        if (indicators.withIds(List.of(change.id())).isEmpty() || changes.isAdopted(initiative, item)) {
+            return;
+        }
+        Indicator indicator = indicators.locked(change.id());
+        boolean approved = outcome == Outcome.APPROVED || outcome == Outcome.APPROVED_WITH_CONDITIONS;
+        boolean prevented = approved && change.annuls() && register.isUsed(change.id());
+        String event = prevented ? IndicatorChanges.NOT_APPLIED : approved ? IndicatorChanges.ADOPTED : IndicatorChanges.REFUSED;
+        trail.record(IndicatorChanges.entry(event, initiative, item, change));
+        if (approved && !prevented) {
+            // The change is logged under the person who asked for it, and not under whoever cast the last ballot.
+            actor.as(Actor.person(change.askedBy()), () -> {
+                apply(indicator, change);
+                return true;
+            });
+        }
+        notices.put(
+                TEAM.stream().map(role -> Notices.key(role, initiative)).toList(),
+                event,
+                Map.of("indicator", indicator.name(), "path", "/initiatives/" + initiative + "/results"),
+                initiative);
+    }
+
+    private void apply(Indicator indicator, IndicatorChange change) {
+        if (change.annuls()) {
+            register.annulApproved(change.id(), change.grounds());
+            return;
+        }
+        ObjectNode columns = json.valueToTree(change.columns());
+        IndicatorRegister.putTargets(columns, change.applyTo(indicator.running().targets()));
+        register.correctApproved(change.id(), columns, change.grounds());
+    }
+
+    @Override
+    public boolean covers(Item item) {
+        UUID initiative = item.initiative();
+        return item.kind() == ItemKind.STRATEGIC
+                && initiative != null
+                && changes.ofItem(initiative, item.id()).isPresent();
+    }
+
+    @Override
+    public void recalled(Item item, String grounds) {
+        UUID initiative = Objects.requireNonNull(item.initiative());
+        IndicatorChange change = changes.ofItem(initiative, item.id()).orElseThrow();
+        trail.record(IndicatorChanges.entry(IndicatorChanges.RECALLED, initiative, item.id(), change)
+                .with("grounds", grounds));
+    }
+}
