@@ -17,6 +17,11 @@ public record Amendable(String name, String table, String corrected, String annu
     /** The field with the person who entered the record. The entry's own actor is the one who amended it. */
     public static final String ENTERED_BY = "enteredBy";
 
+    /** For records that are never corrected in this way. Their one event stands for both. */
+    public static Amendable annulledOnly(String name, String table, String annulled) {
+        return new Amendable(name, table, annulled, annulled);
+    }
+
     /** The key under which an amendment logs a field of a comparison. */
     public static String key(String field) {
         return field.equals(Comparison.AUTHOR) ? ENTERED_BY : field;

@@ -93,7 +93,9 @@ public class InitiativeFrames {
                 milestones.stream()
                         .map(it -> new PhaseLine.Step(
                                 it.phase().name(),
-                                it.status().name(),
+                                status == InitiativeStatus.CLOSED && it.status() == MilestoneStatus.PENDING
+                                        ? "NOT_REACHED"
+                                        : it.status().name(),
                                 it.round(),
                                 it.planned(),
                                 it.decided() == null ? null : moments.date(it.decided()),

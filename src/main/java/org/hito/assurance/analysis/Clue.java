@@ -59,15 +59,16 @@ public enum Clue {
             WHERE v.data ~ '"(day|spentOn|date)":' AND e.event NOT IN ('results.indicator-defined', 'results.starting-point-frozen')
               AND e.event NOT LIKE 'results.baseline-%'
             """),
-    /** Something that was finished was taken up again or corrected. */
+    /** Something that was finished was taken up again, corrected or annulled. */
     REOPENED(
             """
             LEFT JOIN LATERAL (SELECT p.seq, NULL::text AS day FROM audit_entry p JOIN audit_value w USING (stream, seq)
               WHERE e.event IN (:became) AND p.stream = e.stream AND p.seq < e.seq AND p.event IN (:became)
                 AND audit_readable(w.data) ->> 'commitment' = d ->> 'commitment' ORDER BY p.seq DESC LIMIT 1) other ON true
-            WHERE e.event IN ('task.corrected', 'initiative.registration-corrected', 'initiative.milestone-reopened',
-                'council.decision-reopened', 'council.minutes-corrected', 'results.measurement-corrected', 'actor.charge-corrected',
-                'project.idea-revised', 'initiative.milestone-decided', 'project.stage-entered', :became)
+            WHERE (e.event ~ '[.-](corrected|amended|annulled|recalled)$'
+              OR e.event IN ('initiative.milestone-reopened', 'council.decision-reopened', 'actor.financial-year-reopened', 'project.reopened',
+                'operation.letter-removed', 'document.withdrawn', 'initiative.marked-as-trial',
+                'project.idea-revised', 'initiative.milestone-decided', 'project.stage-entered', :became))
               AND CASE WHEN e.event = 'initiative.milestone-decided' THEN d ->> 'outcome' = 'RETURNED'
                 WHEN e.event = 'project.stage-entered' THEN d ->> 'again' = 'true'
                 WHEN e.event IN (:became) THEN other.seq IS NOT NULL ELSE true END

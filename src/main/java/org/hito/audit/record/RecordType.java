@@ -341,14 +341,24 @@ public final class RecordType<T> {
 
     /** The same for the rows of a part. */
     public RecordType<T> amendable(Amendable records) {
-        String path = "/records/" + records.name() + "/{record}";
-        PublishedEvents published = PublishedEvents.of(records.name(), path, "record=" + Amendable.RECORD)
-                .on("corrected", records.corrected())
-                .on("annulled", records.annulled());
+        return amended(records, published(records).on("corrected", records.corrected()))
+                .events(records.corrected(), records.annulled());
+    }
+
+    /** Like {@link #amendable}, for records that can only be annulled. */
+    public RecordType<T> annullable(String apiName, String annulled) {
+        Amendable records = Amendable.annulledOnly(apiName, table(), annulled);
+        return amended(records, published(records)).events(annulled);
+    }
+
+    private static PublishedEvents published(Amendable records) {
+        return PublishedEvents.of(records.name(), "/records/" + records.name() + "/{record}", "record=" + Amendable.RECORD);
+    }
+
+    private RecordType<T> amended(Amendable records, PublishedEvents published) {
         // The link of an annulment opens only for the team, whoever read the record before.
         return with(new Aspect.Amended(records))
-                .events(records.corrected(), records.annulled())
-                .with(published.visibleToTeam());
+                .with(published.on("annulled", records.annulled()).visibleToTeam());
     }
 
     /**

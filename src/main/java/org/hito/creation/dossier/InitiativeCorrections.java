@@ -68,6 +68,11 @@ class InitiativeCorrections implements Correctable<Initiative> {
     }
 
     @Override
+    public void requireUnused(Initiative initiative) {
+        exclusions.requireUnused(initiative.id());
+    }
+
+    @Override
     public void annul(Initiative initiative, String grounds) {
         exclusions.annul(initiative.id(), grounds);
     }

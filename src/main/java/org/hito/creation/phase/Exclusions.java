@@ -51,7 +51,7 @@ public class Exclusions {
     }
 
     /** Throws {@link DependentRecords} if the initiative has decisions or money. */
-    public void annul(UUID initiative, String grounds) {
+    public void requireUnused(UUID initiative) {
         List<Dependent> found = dependents
                 .orderedStream()
                 .flatMap(it -> it.of(initiative).stream())
@@ -59,6 +59,10 @@ public class Exclusions {
         if (!found.isEmpty()) {
             throw new DependentRecords("problem.initiative-has-dependents", found);
         }
+        }
+
+    public void annul(UUID initiative, String grounds) {
+        requireUnused(initiative);
         TrailEntry entry = exclude(initiative, Exclusion.ANNULLED, ExclusionRecords.ANNULLED, grounds);
         annulments.add(TYPE, initiative, grounds, null, entry.with(ExclusionRecords.INITIATIVE, initiative.toString()));
         turn.announce(new InitiativeAnnulled(initiative, grounds));

@@ -108,6 +108,7 @@ class ContributionRecords implements RecordDeclaration {
                                 ContributionTrail.RESCHEDULED,
                                 ContributionTrail.WRITTEN_OFF,
                                 ContributionTrail.ANNULLED,
+                                AnnulledPledges.REMOVED,
                                 ContributionTrail.WRITE_OFF_ANNULLED,
                                 ContributionTrail.MOVEMENT_ANNULLED)
                         .with(contributionEvents())
@@ -153,8 +154,8 @@ class ContributionRecords implements RecordDeclaration {
                                 "/projects/{id}",
                                 "SELECT '/actors/' || organisation FROM contribution WHERE project = :id",
                                 "organisation"))
-                        .comparedBy(this::comparisons)
-                        .comparedBy(() -> ChangeComparisons.of(rows)),
+                        .comparedBy(() -> exceptRemoved(comparisons()))
+                        .comparedBy(() -> exceptRemoved(ChangeComparisons.of(rows))),
                 RecordType.withoutTable("resource-plan").readableBy(READERS).events("actor.resources-needed"));
     }
 
@@ -174,6 +175,10 @@ class ContributionRecords implements RecordDeclaration {
                 .on("expense-recorded", "actor.contribution-spent")
                 .on("withdrawn", "actor.contribution-withdrawn", "actor.contribution-dropped")
                 .visibleToTeam();
+    }
+
+    private static List<Comparison> exceptRemoved(List<Comparison> comparisons) {
+        return comparisons.stream().map(it -> it.amendedBy(AnnulledPledges.REMOVALS)).toList();
     }
 
     private List<Comparison> comparisons() {

@@ -3,6 +3,7 @@ package org.hito.finance.contribution;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.annulment.Annulments;
 import org.hito.organisation.register.AboutOrganisation;
 import org.hito.organisation.register.ContributionHistory;
 import org.hito.organisation.register.Organisation;
@@ -60,7 +61,8 @@ class ContributionsOfFirm implements AboutOrganisation, ContributionHistory {
 
     @Override
     public String contributionsQuery() {
-        return "SELECT organisation, initiative FROM contribution";
+        return "SELECT organisation, initiative FROM contribution it WHERE "
+                + Annulments.notAnnulled(Contribution.TYPE, "it.id");
     }
 
     private Line line(Contribution it, @Nullable String path) {

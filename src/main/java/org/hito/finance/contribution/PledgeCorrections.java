@@ -17,6 +17,7 @@ import org.hito.finance.ledger.LedgerEntry;
 import org.hito.finance.period.DirectorNotices;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.initiative.TeamAccess;
+import org.hito.organisation.mistake.FormerContributors;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -43,6 +44,7 @@ class PledgeCorrections implements Correctable<Contribution> {
     private final TeamAccess team;
     private final DirectorNotices director;
     private final CommunityCalendar calendar;
+    private final FormerContributors former;
 
     PledgeCorrections(
             ContributionList list,
@@ -58,7 +60,7 @@ class PledgeCorrections implements Correctable<Contribution> {
             ContributionTrail trail,
             TeamAccess team,
             DirectorNotices director,
-            CommunityCalendar calendar) {
+            CommunityCalendar calendar, FormerContributors former) {
         this.list = list;
         this.table = table;
         this.form = form;
@@ -73,6 +75,7 @@ class PledgeCorrections implements Correctable<Contribution> {
         this.team = team;
         this.director = director;
         this.calendar = calendar;
+        this.former = former;
     }
 
     @Override
@@ -117,11 +120,17 @@ class PledgeCorrections implements Correctable<Contribution> {
     }
 
     @Override
-    public void annul(Contribution pledge, String grounds) {
+    public void requireUnused(Contribution pledge) {
         refuse("problem.contribution-has-movements", pledge, it -> true);
+    }
+
+    @Override
+    public void annul(Contribution pledge, String grounds) {
+        requireUnused(pledge);
         changes.announce(pledge.initiative(), grounds, pledge.day(), pledge.expectedOn());
         annulments.add(type(), pledge.id(), grounds, null, trail.annulled(pledge));
         edits.keepingFirm(pledge);
+        former.remove(pledge.initiative(), pledge.organisation(), grounds);
         director.changed(pledge.initiative(), false, title(pledge), pledge.page());
     }
 
@@ -160,6 +169,9 @@ class PledgeCorrections implements Correctable<Contribution> {
         Contribution after = edits.record(before, PledgeChange.Kind.CORRECTED, BigDecimal.ZERO, grounds);
         if (after.amount().compareTo(before.amount()) != 0) {
             doubts.checkPledge(after.initiative(), after.id(), after.amount(), after.currency());
+        }
+        if (!organisation.equals(before.organisation())) {
+            former.remove(before.initiative(), before.organisation(), grounds);
         }
         director.changed(before.initiative(), true, title(before), before.page());
         return before.id();

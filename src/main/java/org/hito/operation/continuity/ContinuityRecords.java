@@ -27,7 +27,7 @@ class ContinuityRecords implements RecordDeclaration {
                                 "backing", "operation_backing it", "it.name", "/initiatives/{it.initiative}/continuity")
                         .dated("it.ends"))
                 .events("operation.backing-added", "operation.backing-prepared", "operation.closed-in-order")
-                .amendable("backing", "operation.backing-corrected", "operation.backing-annulled")
+                .annullable("backing", "operation.backing-annulled")
                 .processes(READERS, "coming-end")
                 .listedOn("/initiatives/{id}/continuity"));
     }

@@ -21,7 +21,7 @@ public class KeptActors {
     }
 
     /** A commitment, money, a service that it was given or is to be given, or somebody who proposed it. */
-    boolean in(UUID initiative, UUID organisation) {
+    public boolean in(UUID initiative, UUID organisation) {
         return jdbc.sql(
                         """
                         SELECT EXISTS (SELECT 1 FROM actor_commitment c JOIN actor a ON a.id = c.actor

@@ -24,6 +24,7 @@ import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -46,6 +47,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
     private final Annulments annulments;
     private final TaskForms forms;
     private final Trail trail;
+    private final ObjectProvider<AnnulledUses> annulledUses;
 
     OrganisationCorrections(
             Organisations organisations,
@@ -56,7 +58,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
             KeptActors actors,
             Annulments annulments,
             TaskForms forms,
-            Trail trail) {
+            Trail trail, ObjectProvider<AnnulledUses> annulledUses) {
         this.organisations = organisations;
         this.rows = rows;
         this.dependents = dependents;
@@ -66,6 +68,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
         this.annulments = annulments;
         this.forms = forms;
         this.trail = trail;
+        this.annulledUses = annulledUses;
     }
 
     @Override
@@ -148,14 +151,21 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
     }
 
     @Override
-    public void annul(Entry entry, String grounds) {
-        List<Organisation> all = organisations.known(rows.withDuplicates(entry.id()));
-        UUID[] ids = all.stream().map(Organisation::id).toArray(UUID[]::new);
-        List<UUID> initiatives = rows.initiatives(entry.id());
-        List<Dependent> found = dependents.of(entry.id(), ids, initiatives);
+    public void requireUnused(Entry entry) {
+        UUID[] ids = rows.withDuplicates(entry.id()).toArray(UUID[]::new);
+        List<Dependent> found = dependents.of(entry.id(), ids, rows.initiatives(entry.id()));
         if (!found.isEmpty()) {
             throw new DependentRecords("problem.organisation-in-use", found);
         }
+    }
+
+    @Override
+    public void annul(Entry entry, String grounds) {
+        requireUnused(entry);
+        List<Organisation> all = organisations.known(rows.withDuplicates(entry.id()));
+        UUID[] ids = all.stream().map(Organisation::id).toArray(UUID[]::new);
+        List<UUID> initiatives = rows.initiatives(entry.id());
+        annulledUses.forEach(it -> it.remove(ids, grounds));
         enrolments.endAll(entry.id(), grounds);
         for (UUID initiative : initiatives) {
             actors.leave(initiative, entry.id());

@@ -35,6 +35,7 @@ class OrganisationDependents {
     private final TeamAccess team;
     private final MessageSource messages;
     private final CaseHolds holds;
+    private final ObjectProvider<AnnulledUses> annulled;
 
     OrganisationDependents(
             JdbcClient jdbc,
@@ -43,7 +44,7 @@ class OrganisationDependents {
             ObjectProvider<OrganisationUses> uses,
             TeamAccess team,
             MessageSource messages,
-            CaseHolds holds) {
+            CaseHolds holds, ObjectProvider<AnnulledUses> annulled) {
         this.jdbc = jdbc;
         this.types = types;
         this.records = records;
@@ -51,6 +52,7 @@ class OrganisationDependents {
         this.team = team;
         this.messages = messages;
         this.holds = holds;
+        this.annulled = annulled;
     }
 
     /** @param ids of the organisation and of the duplicates that were merged into it */
@@ -60,10 +62,11 @@ class OrganisationDependents {
         String[] terms = terms(ids);
         uses.forEach(it -> found.addAll(it.of(organisation, terms, own)));
         found.addAll(commitments(ids, own));
+        UUID[] ignored = annulled.stream().flatMap(it -> it.of(ids).stream()).toArray(UUID[]::new);
         for (RecordType<?> type : types.all()) {
             type.all(OrganisationColumn.class).stream()
                     .filter(it -> !OrganisationRows.TABLES.contains(it.table()))
-                    .flatMap(it -> rows(it, ids).stream())
+                    .flatMap(it -> rows(it, ids, ignored).stream())
                     .forEach(it -> found.add(describe(type, it, organisation)));
         }
         if (own.length < initiatives.size()) {
@@ -110,14 +113,14 @@ class OrganisationDependents {
         return !contacts.isEmpty() && !holds.on(contacts).isEmpty();
     }
 
-    private List<Use> rows(OrganisationColumn column, UUID[] ids) {
+    private List<Use> rows(OrganisationColumn column, UUID[] ids, UUID[] ignored) {
         String sql =
                 """
                 SELECT (to_jsonb(it) ->> 'id')::uuid AS id, (to_jsonb(it) ->> 'initiative')::uuid AS initiative
-                FROM %s it WHERE it.%s = ANY (?) LIMIT %d
+                FROM %s it WHERE it.%s = ANY (?) AND ((to_jsonb(it) ->> 'id')::uuid = ANY (?)) IS NOT TRUE LIMIT %d
                 """
                         .formatted(column.table(), column.column(), ROWS_PER_COLUMN);
-        return jdbc.sql(sql).param(ids).query(Rows.of(Use.class)).list();
+        return jdbc.sql(sql).param(ids).param(ignored).query(Rows.of(Use.class)).list();
     }
 
     /** Even the kind of a record is confidential outside its team: it can reveal a need or a debt. */

@@ -13,6 +13,7 @@ class Looks {
             Map.entry("OPERATING", new Look("rocket", "good")),
             Map.entry("CLOSED", new Look("archive", "quiet")),
             Map.entry("PENDING", new Look("circle-dashed", "quiet")),
+            Map.entry("NOT_REACHED", new Look("circle-minus", "quiet")),
             Map.entry("SUBMITTED", new Look("hourglass", "brand")),
             Map.entry("APPROVED", new Look("circle-check", "good")),
             Map.entry("APPROVED_WITH_CONDITIONS", new Look("rosette-discount-check", "good")),

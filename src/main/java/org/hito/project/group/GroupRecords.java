@@ -4,6 +4,7 @@ import static org.hito.audit.record.ReadRule.READERS;
 
 import java.util.List;
 import org.hito.audit.record.LiveTable;
+import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchScope;
@@ -45,7 +46,10 @@ class GroupRecords implements RecordDeclaration {
                 .searchable(Searchable.of("group", "project_group it", "it.theme", "/groups/{it.id}")
                         .visibleIf(GroupRecords::seesGroup))
                 .events("project.group-changed", "project.group-closed", "project.group-formed")
-                .amendable("group", "project.group-corrected", "project.group-annulled")
+                .annullable("group", "project.group-annulled")
+                .with(PublishedEvents.of("group", "/records/group/{record}", "record=group")
+                        .on("corrected", "project.group-changed")
+                        .visibleToTeam())
                 .ownedBy("initiative")
                 .page("/groups/{id}")
                 .listedOn("/initiatives/{id}/groups")

@@ -21,16 +21,22 @@ import org.hito.finance.MoneyScene;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
 import org.hito.platform.MovableClock;
+import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.testing.Api;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
+import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.TaskForms;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** An initiative is renamed, annulled or marked as a trial, and a submission is recalled. */
 @HitoTest
@@ -192,10 +198,70 @@ class InitiativeMistakesTest {
     }
 
     @Test
+    void aRecalledYearlyReportIsSubmittedAgainInTheSameYear() {
+        for (int phase = 0; phase < Phase.values().length; phase++) {
+            scene.workUntilNothingWaits(stage);
+            scene.council(stage, Vote.APPROVE);
+        }
+        scene.workOn(stage, "plan-year");
+        scene.council(stage, Vote.APPROVE);
+        scene.workUntil(stage, "report-year");
+        scene.workOn(stage, "report-year", data -> data.put("summary", "Un resumen apresurado"));
+        String round = openRound();
+
+        recall(200, director, round);
+
+        assertThat(scene.waiting(stage)).contains("report-year").doesNotContain("plan-year");
+        assertThat(api.get(scene.chair(stage), "/api/tasks").toString()).doesNotContain(stage.initiative().toString());
+        assertThat(api.page(director, page + "/history")).contains("retiró el envío del informe");
+        assertThat(api.page(director, page + "/years/" + money.today.getYear())).doesNotContain("apresurado");
+        nothingDiffersFromTheAuditLog();
+        scene.workOn(stage, "report-year", data -> assertThat(data.path("summary").asString()).contains("apresurado"));
+        assertThat(scene.openRound(stage).item().submission()).isEqualTo(2);
+        scene.council(stage, Vote.APPROVE);
+        assertThat(scene.waiting(stage)).contains("plan-year");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRecalledProjectIsFormulatedAgainWithoutRepeatingAGate(boolean adjourned) {
+        for (int phase = 0; phase < Phase.values().length; phase++) {
+            scene.workUntilNothingWaits(stage);
+            scene.council(stage, Vote.APPROVE);
+        }
+        String project = proposeMacroProject();
+        for (String step : List.of("decide-gate", "screen-project", "decide-gate", "formulate-project")) {
+            scene.workOn(stage, step);
+        }
+        String round = openRound();
+        if (adjourned) {
+            api.call(200, scene.chair(stage), "POST /api" + round + "/adjourn", GROUNDS);
+        }
+
+        recall(200, director, round);
+
+        JsonNode recalled = api.get(director, "/api" + project);
+        assertThat(recalled.path("status").asString()).isEqualTo("ACTIVE");
+        assertThat(recalled.path("decisions")).hasSize(2);
+        assertThat(api.page(director, project + "/history")).contains("retiró el envío del proyecto");
+        api.page(director, project);
+        api.page(director, project + "/diagram");
+        nothingDiffersFromTheAuditLog();
+        scene.workOn(stage, "formulate-project");
+        assertThat(scene.openRound(stage).item().submission()).isEqualTo(2);
+        api.page(scene.chair(stage), openRound());
+        scene.council(stage, Vote.APPROVE);
+        assertThat(api.get(director, "/api" + project).path("gate").asString()).isEqualTo("G3");
+    }
+
+    @Test
     void anInitiativeIsAnnulledOnceItHasNoMoney() {
         String id = stage.initiative().toString();
         UUID auditor = scene.person("auditor", "AUDITOR");
         String pledge = money.pledge(1_000_000);
+        assertThat(api.page(director, record + "/annul"))
+                .contains("con decisiones o dinero", "/contributions/" + pledge)
+                .doesNotContain("name=\"grounds\"");
         JsonNode refused = api.call(409, director, "POST /api" + record + "/annul", GROUNDS);
         assertThat(refused.at("/records/0/id").asString()).isEqualTo(pledge);
         api.call(200, director, "POST /api/records/contribution/" + pledge + "/annul", GROUNDS);
@@ -218,7 +284,7 @@ class InitiativeMistakesTest {
                             .asBoolean())
                     .isTrue();
             assertThat(api.get(reader, "/api/search?q=" + name()).toString()).doesNotContain(id);
-            assertThat(api.page(reader, page)).contains("Anulada");
+            assertThat(api.page(reader, page)).contains("Anulada", "No alcanzado").doesNotContain("por alcanzar");
             assertIsInNoReport(reader);
         }
         assertThat(api.page(director, "/initiatives?annulled=true")).contains(id, "· Anulada");
@@ -273,12 +339,23 @@ class InitiativeMistakesTest {
     private void submitAgainAndApprove() {
         assertThat(scene.waiting(stage)).containsExactly("answer-remarks");
         assertThat(api.page(director, "/tasks/" + scene.open(stage).get(0).id()))
-                .contains("El envío se retiró");
+                .contains("El envío se retiró", "El envío del hito se retiró")
+                .doesNotContain("devolvió");
         scene.work(stage, data -> data.putArray("reopen").add("formulate-hypothesis"));
         scene.workUntilNothingWaits(stage);
         assertThat(scene.openRound(stage).item().submission()).isEqualTo(2);
         scene.council(stage, Vote.APPROVE);
         assertThat(scene.initiative(stage).phase()).isEqualTo(Phase.STRATEGY);
+    }
+
+    /** Returns its page. */
+    private String proposeMacroProject() {
+        FormCommands commands = beans.getBean(FormCommands.class);
+        return "/projects/" + scene.as(director, () -> {
+            TaskForms.Handed form = scene.inTransaction(() -> commands.form(ProposeProjectStart.class, stage.initiative()));
+            ObjectNode data = stage.client().answer(form.schema(), form.initial()).put("executionEstimate", 2_000_000_000L);
+            return commands.submit(ProposeProjectStart.class, stage.initiative(), data).id();
+        });
     }
 
     private UUID convene() {

@@ -13,6 +13,7 @@ import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.finance.MoneyScene;
 import org.hito.platform.TaxId;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.test.web.servlet.MockMvc;
 import tools.jackson.databind.JsonNode;
@@ -152,6 +154,35 @@ class OrganisationCorrectionsTest {
         } finally {
             jdbc.update("DELETE FROM business_need WHERE organisation = ?::uuid", firm);
         }
+    }
+
+    @Test
+    void aContributorLeavesWithItsLastPledgeAndCanThenBeAnnulled(@Autowired ApplicationContext beans) {
+        MoneyScene money = new MoneyScene(beans);
+        stage = money.stage;
+        director = stage.director();
+        String first = money.pledge(1_000_000, "contributor", name);
+        String second = money.pledge(2_000_000, "contributor", name);
+        money.annul(200, "movement", money.receive(first, 500_000));
+        money.correct(200, "contribution", first, "amount", 900_000);
+        String before = "?at=" + clock.instant();
+
+        money.annul(200, "contribution", first);
+        assertThat(money.get(money.path() + "/actors").toString()).contains(name);
+        assertThat(money.page("/records/organisation/" + firm + "/annul")).contains("/contributions/" + second);
+        money.annul(200, "contribution", second);
+        assertThat(money.get(money.path() + "/actors").toString()).doesNotContain(name);
+        assertNoAlarm(first);
+
+        annul(409, scene.registered().director());
+        annul(200, director);
+
+        String initiative = "/initiatives/" + stage.initiative();
+        assertThat(money.page(initiative + "/history")).contains("un aporte ya anulado");
+        assertThat(money.page(initiative + "/funding" + before)).contains(name);
+        money.page(initiative + "/annulled");
+        assertThat(records.on(initiative + "/funding")).isEmpty();
+        assertNoAlarm(first);
     }
 
     @Test

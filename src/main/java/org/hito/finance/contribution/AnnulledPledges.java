@@ -1,0 +1,79 @@
+package org.hito.finance.contribution;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.annulment.Annulments;
+import org.hito.audit.Amendable;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.initiative.TeamAccess;
+import org.hito.organisation.mistake.AnnulledUses;
+import org.hito.platform.Rows;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Deletes the annulled pledges of an organisation that is annulled too. The audit log and as-of views keep them. */
+@Component
+class AnnulledPledges implements AnnulledUses {
+
+    static final String REMOVED = "actor.contribution-removed";
+
+    /** Makes the comparisons of contributions expect no rows of a deleted pledge. */
+    static final Comparison.Amended REMOVALS = new Comparison.Amended(
+            List.of(Amendable.annulledOnly(Contribution.TYPE, "contribution", REMOVED)), (event, value) -> value);
+
+    record Pledge(UUID id, UUID initiative, String contributor) {}
+
+    private final JdbcClient jdbc;
+    private final TeamAccess team;
+    private final Annulments annulments;
+    private final Trail trail;
+
+    AnnulledPledges(JdbcClient jdbc, TeamAccess team, Annulments annulments, Trail trail) {
+        this.jdbc = jdbc;
+        this.team = team;
+        this.annulments = annulments;
+        this.trail = trail;
+    }
+
+    @Override
+    public List<UUID> of(UUID[] organisations) {
+        return pledges(organisations).stream().map(Pledge::id).toList();
+    }
+
+    @Override
+    public void remove(UUID[] organisations, String grounds) {
+        for (Pledge pledge : pledges(organisations)) {
+            for (String sql : List.of(
+                    "DELETE FROM contribution_change WHERE contribution = ? RETURNING id",
+                    "DELETE FROM contribution_movement WHERE contribution = ? RETURNING id",
+                    "DELETE FROM contribution WHERE id = ? RETURNING id")) {
+                annulments.delete(jdbc.sql(sql).param(pledge.id()).query((row, n) -> row.getObject(1, UUID.class)).list());
+            }
+            trail.record(TrailEntry.of(AuditStream.initiative(pledge.initiative()), REMOVED)
+                    .with(Amendable.RECORD, pledge.id().toString())
+                    .with("name", pledge.contributor())
+                    .with("grounds", grounds));
+        }
+    }
+
+    /** A pledge from which a project has spent stays, because the project's own records refer to it. */
+    private List<Pledge> pledges(UUID[] organisations) {
+        return jdbc
+                .sql(
+                        """
+                        SELECT c.id, c.initiative, c.contributor FROM contribution_entered c
+                        WHERE c.organisation = ANY (?) AND c.annulled
+                          AND NOT EXISTS (SELECT 1 FROM project_spending s WHERE s.contribution = c.id)
+                        ORDER BY c.id
+                        """)
+                .param(organisations)
+                .query(Rows.of(Pledge.class))
+                .list()
+                .stream()
+                .filter(it -> team.readsConfidential(it.initiative()))
+                .toList();
+    }
+}
