@@ -114,6 +114,8 @@ class EveryRecordTypeTest {
         assertThat(figures(scene, sample, mistake, auditor)).containsExactlyEntriesOf(before);
         assertThat(read(user, path)).contains(GROUNDS).doesNotContain(path + "/annul");
         assertThat(read(auditor, "/api" + path)).contains(GROUNDS);
+        assertThat(read(auditor, "/api/audit/clues?clue=REOPENED&limit=200&from=2000-01-01&to=2199-01-01"))
+                .contains(id);
         UUID chair = creation.chair(scene.stage);
         if (sample.strangerStatus() == 404) {
             assertThat(mvc.perform(get("/api" + path).with(as.person(chair)))

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,15 +21,21 @@ import org.hito.HitoCommandLine;
 import org.hito.audit.RecordCheck;
 import org.hito.notification.MailTest;
 import org.hito.notification.Mailbox;
+import org.hito.platform.CommunityCalendar;
+import org.hito.testing.Api;
+import org.hito.testing.As;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.test.web.servlet.MockMvc;
 
 /**
  * An invented chamber in Caldas goes from an empty installation to an approved milestone, and corrects its mistakes on the way. It uses
- * only pages, mails and the command line. Its administrator is also its director and, in the end, its secretary.
+ * only pages, mails and the command line, except that {@link ChamberMistakes} enters its wrong records through the API.
+ * Its administrator is also its director and, in the end, its secretary.
  */
 @ExtendWith(Browsers.class)
 @MailTest
@@ -53,6 +60,18 @@ class AnotherChamberIT {
     @Autowired
     RecordCheck records;
 
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    JdbcClient jdbc;
+
+    @Autowired
+    CommunityCalendar calendar;
+
     private PlainVisitor marta;
     private String initiative;
 
@@ -69,9 +88,10 @@ class AnotherChamberIT {
         correctTheRegion();
         leaveTheTrialCouncil();
         approveTheMilestone();
+        putEverydayMistakesRight();
         recoverTheAdministratorsAccess();
 
-        assertThat(records.in(Set.of(), Set.of("body", "seat", "initiative", "enrolment", "person", "role")))
+        assertThat(records.in(Set.of(), Set.of("body", "seat", "initiative", "enrolment", "person", "role", "organisation", "indicator", "measurement", "need", "contribution", "annulment", "annulled-record")))
                 .isEmpty();
     }
 
@@ -247,14 +267,27 @@ class AnotherChamberIT {
         marta.open("/inbox").follow("/tasks/", "");
         assertThat(marta.text()).doesNotContain("no puede alcanzar el quórum");
         Answers.submit(marta, marta.form());
+        String round = mistakes().submitTheMilestoneTooEarly();
 
         for (String name : List.of("pablo", "rosa")) {
             PlainVisitor member = accept(name);
             assertThat(member.text()).contains("El primero era una prueba", "Quedó en el consejo de prueba");
-            member.follow("/rounds/", "").send(member.form().choose("vote", "APPROVE"));
+            member.follow(round, "").send(member.form().choose("vote", "APPROVE"));
         }
 
         assertThat(marta.open(initiative).text()).contains("Aprobado");
+    }
+
+    private void putEverydayMistakesRight() {
+        editAccount("Ana Soto", form -> form.tick("roles", "PROFESSIONAL"));
+        marta.open(initiative + "/direction").send(marta.formTo("/team", "profesional").pick("person", "Ana Soto"));
+
+        mistakes().putTheOthersRight(FIRM, "Ana Soto");
+    }
+
+    private ChamberMistakes mistakes() {
+        UUID director = jdbc.sql("SELECT id FROM person WHERE username = 'marta'").query(UUID.class).single();
+        return new ChamberMistakes(marta, new Api(mvc, as), director, initiative, calendar.today());
     }
 
     private void recoverTheAdministratorsAccess() {
