@@ -7,7 +7,6 @@ import org.hito.firms.leaving.FirmEvent.Kind;
 import org.hito.firms.need.Answer;
 import org.hito.firms.need.AnswerKind;
 import org.hito.firms.need.Need;
-import org.hito.firms.need.NeedStanding;
 import org.hito.firms.need.Needs;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
@@ -26,8 +25,7 @@ class AnsweredNeeds implements FirmEvents {
 
     @Override
     public List<FirmEvent> of(UUID initiative) {
-        return needs.of(initiative).stream()
-                .filter(it -> it.standing() == NeedStanding.ANSWERED)
+        return needs.answered(initiative).stream()
                 .flatMap(it -> Stream.concat(told(it), referred(it)))
                 .toList();
     }

@@ -97,6 +97,20 @@ class NeedTable {
                 .list();
     }
 
+    /** The array makes PostgreSQL find the needs with an answer or a referral before it joins anything. */
+    List<Need> answered(UUID initiative) {
+        return jdbc.sql(
+                        select
+                                + """
+                        WHERE standing = 'ANSWERED' AND id = ANY (ARRAY(
+                          SELECT id FROM business_need WHERE initiative = ?
+                            AND id IN (SELECT need FROM business_answer UNION ALL SELECT need FROM business_referral)))
+                        """)
+                .param(initiative)
+                .query(ROW)
+                .list();
+    }
+
     /** All of a firm, in whatever initiative. */
     List<Need> ofFirm(UUID organisation) {
         return ReadOnce.read(

@@ -52,6 +52,11 @@ public class Needs implements SubjectLoader<Need> {
         return table.of(initiative);
     }
 
+    /** The answered needs of an initiative, in any order, for rules. */
+    public List<Need> answered(UUID initiative) {
+        return table.answered(initiative);
+    }
+
     /** Those of a firm in initiatives whose work the acting person sees. */
     public List<Need> ofFirm(UUID organisation) {
         return table.ofFirm(organisation).stream()

@@ -7,11 +7,13 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import com.jayway.jsonpath.JsonPath;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.organisation.register.ActorFacts;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ActorRegister;
+import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Answer;
 import org.hito.testing.As;
 import org.hito.testing.HitoTest;
@@ -39,6 +41,9 @@ class NeedsTest {
 
     @Autowired
     ActorRegister register;
+
+    @Autowired
+    CommunityCalendar calendar;
 
     @Autowired
     PhaseNeeds phases;
@@ -104,6 +109,30 @@ class NeedsTest {
 
         assertThat(JsonPath.<List<String>>read(send(200, stage, get(all), null), "$.items[*].what"))
                 .containsExactlyInAnyOrder("Faltan técnicas", "Crédito caro");
+    }
+
+    @Test
+    void aNeedCountsAsAnsweredThroughAnOfferOrAReferral(@Autowired Needs needs) {
+        Stage stage = scene.registered();
+        String firm = firm(stage, "Telares " + UUID.randomUUID());
+        List<String> paths = Stream.of("Abierta", "Rechazada", "Ofrecida", "Remitida")
+                .map(it -> send(201, stage, post("/api/initiatives/{id}/needs", stage.initiative()), needs(firm, it, "VISIT")))
+                .map(it -> "/api/needs/" + JsonPath.<String>read(it, "$.id"))
+                .toList();
+        String service = JsonPath.read(send(201, stage, post("/api/services"), service(stage)), "$.id");
+        String offer =
+                """
+                {"data":{"answer":"SERVICE","service":"%s","words":"Un curso","askOn":"2199-01-01"}}
+                """;
+        String referral = "{\"data\":{\"institution\":\"Banco\",\"referredOn\":\"%s\"}}";
+
+        send(200, stage, post(paths.get(1) + "/answer"), nothing("Lo hace ya la Cámara"));
+        send(200, stage, post(paths.get(2) + "/answer"), offer.formatted(service));
+        send(201, stage, post(paths.get(3) + "/referrals"), referral.formatted(calendar.today()));
+
+        assertThat(needs.answered(stage.initiative()))
+                .extracting(Need::what)
+                .containsExactlyInAnyOrder("Ofrecida", "Remitida");
     }
 
     @Test
