@@ -1,0 +1,158 @@
+package org.hito.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import org.hito.audit.AuditStream;
+import org.hito.audit.RecordCheck;
+import org.hito.finance.MoneyScene;
+import org.hito.platform.PageLimit;
+import org.hito.platform.backup.OwnedDatabase;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.hito.testing.TestPostgres;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.test.web.server.LocalServerPort;
+import org.springframework.context.ApplicationContext;
+import org.springframework.util.StringUtils;
+
+/**
+ * Compares the first page of a list of 50,000 rows with a list of one full page, over HTTP. The two lists belong to
+ * two new initiatives in the same database.
+ */
+@HitoTest
+class ListBench {
+
+    private static final int MANY = 50_000;
+    private static final int WARM_UP = 40;
+    private static final int TURNS = 41;
+    private static final Duration PATIENCE = Duration.ofSeconds(8);
+    private static final Row.Aim TARGET = Row.Aim.atMost(1.5);
+    private static final Table RESULTS = new Table(Path.of("target", "bench-lists.md"));
+
+    /**
+     * @param others rows that {@code enter} adds to the list besides the record
+     * @param enter records the original of the copies, and returns its id
+     */
+    private record Subject(String page, String table, int others, Function<MoneyScene, String> enter) {}
+
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    @LocalServerPort
+    int port;
+
+    @Autowired
+    ApplicationContext beans;
+
+    @Autowired
+    As as;
+
+    @Autowired
+    RecordCheck check;
+
+    @Autowired
+    OwnedDatabase database;
+
+    @Test
+    void letters() throws Exception {
+        measure(new Subject("letters", "operation_letter", 0, ListBench::letter));
+    }
+
+    @Test
+    void needs() throws Exception {
+        measure(new Subject("needs", "business_need", 0, ListBench::need));
+    }
+
+    @Test
+    void ledger() throws Exception {
+        measure(new Subject("movements", "contribution_movement", 1, ListBench::expense));
+    }
+
+    private static String letter(MoneyScene scene) {
+        Map<String, Object> letter = Map.of(
+                "direction", "INCOMING",
+                "number", RecordCopies.SERIAL,
+                "day", scene.today,
+                "party", "Alcaldía",
+                "subject", "Invitación al foro");
+        return scene.submit(201, scene.path() + "/letters", letter).path("id").asString();
+    }
+
+    private static String need(MoneyScene scene) {
+        Map<String, Object> need = Map.of(
+                "firm", scene.firm("Telares"),
+                "what", "Vender el lote " + RecordCopies.SERIAL,
+                "area", "MARKETS",
+                "source", "VISIT",
+                "saidOn", scene.today);
+        return scene.submit(201, scene.path() + "/needs", need).path("id").asString();
+    }
+
+    private static String expense(MoneyScene scene) {
+        String pledge = scene.pledge(100_000_000);
+        scene.receive(pledge, 100_000_000);
+        return scene.spend(pledge, 1_000, "concept", "Feria " + RecordCopies.SERIAL, "payee", "Imprenta");
+    }
+
+    private void measure(Subject subject) throws Exception {
+        MoneyScene small = initiativeWith(subject, PageLimit.DEFAULT);
+        MoneyScene large = initiativeWith(subject, MANY);
+        check.compare(small.stage.initiative());
+        assertThat(check.last())
+                .as("the copies agree with the audit log")
+                .noneMatch(it -> it.stream().contains(small.stage.initiative().toString()));
+
+        compare(
+                subject.page + ", team",
+                open(subject, small, small.stage.director()),
+                open(subject, large, large.stage.director()));
+        UUID auditor = as.view("auditor").id();
+        compare(subject.page + ", auditor", open(subject, small, auditor), open(subject, large, auditor));
+    }
+
+    private MoneyScene initiativeWith(Subject subject, int rows) throws SQLException {
+        MoneyScene scene = new MoneyScene(beans);
+        String original = subject.enter.apply(scene);
+        try (Connection superuser = TestPostgres.asSuperuser(database.url())) {
+            new RecordCopies(superuser, AuditStream.initiative(scene.stage.initiative()), scene.today)
+                    .add(subject.table, original, rows - 1 - subject.others);
+        }
+        return scene;
+    }
+
+    private void compare(String name, Turns.Work small, Turns.Work large) throws Exception {
+        // A slow long list would use up the time for warming up.
+        Turns.medians(0, 3 * WARM_UP, PATIENCE, List.of(small));
+        double[] times = Turns.medians(WARM_UP, TURNS, PATIENCE, List.of(large, small, small));
+        RESULTS.add(Row.of(name, times[0], times[1], Row::millis, TARGET, times[2] / times[1]));
+    }
+
+    private Turns.Work open(Subject subject, MoneyScene scene, UUID reader) {
+        URI page = URI.create("http://127.0.0.1:%d/initiatives/%s/%s".formatted(port, scene.stage.initiative(), subject.page));
+        HttpRequest request = HttpRequest.newBuilder(page)
+                .header("Cookie", "SESSION=" + as.cookie(reader).getValue())
+                .header("Accept", "text/html")
+                .build();
+        return () -> {
+            long start = System.nanoTime();
+            String html = http.send(request, BodyHandlers.ofString()).body();
+            long nanos = System.nanoTime() - start;
+            assertThat(StringUtils.countOccurrencesOf(html, "class=\"row-title\""))
+                    .as("rows of %s", page)
+                    .isEqualTo(PageLimit.DEFAULT);
+            return nanos;
+        };
+    }
+}
