@@ -15,6 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 public interface Annullable<R> {
 
+    /** A bean that supplies a type instead of being one. */
+    interface Source {
+
+        Annullable<?> annullable();
+    }
+
     /** The permanent name in the API and in the table {@code annulment}. */
     String type();
 

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.platform.NotAllowed;
@@ -12,6 +13,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Loads the record that the path variables {@code type} and {@code id} name. */
 @Component
@@ -19,17 +21,22 @@ public class AnyRecords implements SubjectLoader<AnyRecord> {
 
     private static final String NOT_FOUND = "problem.not-found";
 
-    private final ObjectProvider<Annullable<?>> types;
+    /** Loaded on first use, because many types depend on this bean. */
+    private final SingletonSupplier<List<Annullable<?>>> types;
+
     private final Annulments annulments;
 
-    AnyRecords(ObjectProvider<Annullable<?>> types, Annulments annulments) {
-        this.types = types;
+    AnyRecords(ObjectProvider<Annullable<?>> beans, ObjectProvider<Annullable.Source> sources, Annulments annulments) {
+        this.types = SingletonSupplier.of(
+                () -> Stream.concat(beans.stream(), sources.stream().map(Annullable.Source::annullable))
+                        .sorted(Comparator.comparing(Annullable::type))
+                        .toList());
         this.annulments = annulments;
     }
 
     /** All annullable types, by name. */
     public List<Annullable<?>> types() {
-        return types.stream().sorted(Comparator.comparing(Annullable::type)).toList();
+        return types.obtain();
     }
 
     @Override
@@ -52,7 +59,7 @@ public class AnyRecords implements SubjectLoader<AnyRecord> {
     }
 
     private Annullable<?> type(Target target) {
-        return types.stream()
+        return types().stream()
                 .filter(it -> it.type().equals(target.text("type")))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.record-type-not-found"));

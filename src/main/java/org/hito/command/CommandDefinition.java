@@ -46,7 +46,6 @@ public record CommandDefinition<S, R>(
         }
     };
 
-    @SuppressWarnings("unchecked")
     static <S, R> CommandDefinition<S, R> of(
             Command<S, R> command, List<SubjectLoader<?>> loaders, List<ApiView<?, ?>> views) {
         Class<?> type = AopUtils.getTargetClass(command);
@@ -55,7 +54,23 @@ public record CommandDefinition<S, R>(
             throw new IllegalStateException(type.getName() + " needs a @CommandRoute with a page or an API route");
         }
         Type subject = argument(command, Command.class, 0);
-        Type result = argument(command, Command.class, 1);
+        return of(command, type, route, subject, argument(command, Command.class, 1), loaders, views);
+    }
+
+    static <S, R> CommandDefinition<S, R> of(
+            GeneratedCommand<S, R> it, List<SubjectLoader<?>> loaders, List<ApiView<?, ?>> views) {
+        return of(it.command(), it.result(), it.route(), it.subject(), it.result(), loaders, views);
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <S, R> CommandDefinition<S, R> of(
+            Command<S, R> command,
+            Class<?> type,
+            CommandRoute route,
+            Type subject,
+            Type result,
+            List<SubjectLoader<?>> loaders,
+            List<ApiView<?, ?>> views) {
         Type returned = result == None.class ? subject : result;
         Object loader = subject == None.class
                 ? NO_SUBJECT

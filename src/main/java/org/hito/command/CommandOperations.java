@@ -3,8 +3,6 @@ package org.hito.command;
 import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.PathItem;
-import io.swagger.v3.oas.models.media.Content;
-import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.media.StringSchema;
 import io.swagger.v3.oas.models.parameters.PathParameter;
@@ -17,7 +15,6 @@ import java.util.Locale;
 import org.hito.platform.web.ApiConventions;
 import org.jspecify.annotations.Nullable;
 import org.springdoc.core.customizers.OpenApiLocaleCustomizer;
-import org.springdoc.core.utils.SpringDocAnnotationsUtils;
 import org.springframework.stereotype.Component;
 
 /** Adds an operation for each command to the OpenAPI document. Springdoc runs this kind of customizer before the global ones. */
@@ -50,23 +47,26 @@ class CommandOperations implements OpenApiLocaleCustomizer {
                 .api()
                 .variables()
                 .forEach((name, type) -> operation.addParametersItem(
-                        new PathParameter().name(name).schema(schema(type, document))));
+                        new PathParameter().name(name).schema(ApiConventions.schema(type, document))));
         for (String declaration : route.query()) {
             String[] parts = declaration.split("=", 2);
             // The resolved schema is shared by all string parameters, so a default needs a schema of its own.
-            Schema<?> text = parts.length == 2 ? new StringSchema()._default(parts[1]) : schema(String.class, document);
+            Schema<?> text = parts.length == 2
+                    ? new StringSchema()._default(parts[1])
+                    : ApiConventions.schema(String.class, document);
             operation.addParametersItem(
                     new QueryParameter().name(parts[0]).required(false).schema(text));
         }
         Class<?> body = bodyType(definition);
         if (body != null) {
-            operation.requestBody(
-                    new RequestBody().content(json(body, document)).required(route.optionalBody() ? null : true));
+            operation.requestBody(new RequestBody()
+                    .content(ApiConventions.json(body, document))
+                    .required(route.optionalBody() ? null : true));
         }
         ApiResponse success = new ApiResponse().description(route.status().getReasonPhrase());
         Type response = definition.responseType();
         if (response != null) {
-            success.content(json(response, document));
+            success.content(ApiConventions.json(response, document));
         }
         operation.responses(
                 new ApiResponses().addApiResponse(String.valueOf(route.status().value()), success));
@@ -81,14 +81,5 @@ class CommandOperations implements OpenApiLocaleCustomizer {
         return definition.command() instanceof InputCommand
                 ? InputReader.parameter(definition).getParameterType()
                 : SentForm.class;
-    }
-
-    private static Content json(Type type, OpenAPI document) {
-        return new Content().addMediaType("application/json", new MediaType().schema(schema(type, document)));
-    }
-
-    private static Schema<?> schema(Type type, OpenAPI document) {
-        return SpringDocAnnotationsUtils.extractSchema(
-                document.getComponents(), type, null, null, document.getSpecVersion());
     }
 }

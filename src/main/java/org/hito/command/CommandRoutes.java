@@ -45,7 +45,7 @@ public class CommandRoutes implements SmartInitializingSingleton {
     }
 
     /** Maps a route to the handler's method of that name. */
-    public void register(RequestMethod httpMethod, String path, CommandHandler handler, String methodName) {
+    public void register(RequestMethod httpMethod, String path, Object handler, String methodName) {
         Method method = Arrays.stream(handler.getClass().getDeclaredMethods())
                 .filter(it -> it.getName().equals(methodName))
                 .findFirst()

@@ -32,6 +32,7 @@ public class Commands {
 
     Commands(
             ObjectProvider<Command<?, ?>> commands,
+            ObjectProvider<GeneratedCommand.Source> sources,
             ObjectProvider<SubjectLoader<?>> loaders,
             ObjectProvider<ApiView<?, ?>> views,
             InputChecks checks,
@@ -46,6 +47,9 @@ public class Commands {
             commands.orderedStream()
                     .forEach(
                             it -> all.put(AopUtils.getTargetClass(it), CommandDefinition.of(it, allLoaders, allViews)));
+            sources.stream()
+                    .flatMap(it -> it.commands().stream())
+                    .forEach(it -> all.put(it.result(), CommandDefinition.of(it, allLoaders, allViews)));
             return all;
         });
         this.checks = checks;

@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import org.hito.demo.DatedActs.Act;
-import org.hito.operation.correspondence.FileLetter;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
@@ -14,6 +13,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 @Profile("demo")
 class DemoLetters implements DemoFeature {
+
+    private static final String FORM = "file-letter";
 
     record Sample(String initiative, List<ObjectNode> letters) {}
 
@@ -41,7 +42,7 @@ class DemoLetters implements DemoFeature {
     }
 
     private void file(UUID initiative, ObjectNode letter) {
-        String form = commands.form(FileLetter.class, initiative).reference();
-        commands.submit(FileLetter.class, initiative, (ObjectNode) acts.withEvidence(letter, initiative, form));
+        String form = commands.form(FORM, initiative, false).reference();
+        commands.submit(FORM, initiative, (ObjectNode) acts.withEvidence(letter, initiative, form));
     }
 }

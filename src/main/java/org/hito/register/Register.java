@@ -1,394 +1,235 @@
 package org.hito.register;
 
-import java.util.HashMap;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
-import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import org.hito.audit.ChangeLog;
-import org.hito.audit.record.Searchable;
-import org.hito.form.FieldError;
-import org.hito.form.FormOption;
-import org.hito.form.FormSchema;
-import org.hito.platform.NotAllowed;
+import java.util.regex.Pattern;
+import org.hito.annulment.Annullable;
+import org.hito.audit.record.Aspect;
+import org.hito.audit.record.RecordType;
+import org.hito.command.GeneratedCommand;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
-import org.hito.workflow.correction.Correctable;
-import org.hito.workflow.task.Answers;
-import org.hito.workflow.task.FormInput;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.SortKey;
 import org.hito.workflow.task.FormPrefill;
-import org.hito.workflow.task.TaskForms;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.support.JdbcUtils;
-import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Declares how one kind of plain record is corrected and annulled. A bean of this class gets the pages and routes below
- * {@code /records/<name>}. The guide is {@code src/docs/add-a-record-type.md}.
+ * Declares a plain record: one row that people enter in one form. A bean of this class gives it storage, the commands that add, correct
+ * and annul it, a list with its export, a page and an API. The guide is {@code src/docs/add-a-record-type.md}.
  *
- * <p>A correction updates the row. An annulment deletes it, so no query can count it; as-of views and the audit log keep its values.
- * SQL refers to the row as {@code it}, and paths have its columns in braces: {@code /needs/{it.id}}.
+ * <p>The record's components are the table's columns and the form's fields. Paths, the read rule and the audit events come from its
+ * {@link RecordType}. The hooks apply both to a new record and to a correction; the row of a new record has only its ids.
  */
-public final class Register implements Correctable<StoredRow> {
+public final class Register<T extends Record> implements Annullable.Source, GeneratedCommand.Source {
 
-    /** Finds errors across the fields of a form. */
-    public interface Rules {
+    /** @param prefix of the operation ids */
+    record Api(String prefix, String summary) {}
 
-        List<FieldError> check(StoredRow stored, Answers answers);
-    }
+    private static final Pattern COLUMN_IN_PATH = Pattern.compile("\\{it\\.(\\w+)}");
 
-    /** Sees a correction or an annulment with its reasons, before anything is stored. It may throw. */
-    public interface Announcement {
+    private final Class<T> record;
+    private final RecordStore<T> store;
+    private final RowCorrections corrections;
+    private final RegisterColumns<T> columns;
+    private final CommunityCalendar calendar;
+    private final List<GeneratedCommand<?, ?>> commands = new ArrayList<>();
+    private String home = "/";
+    private @Nullable String added;
+    private @Nullable String texts;
+    private @Nullable Api api;
+    private RegisterCommand.@Nullable Texts addTexts;
 
-        /** @param columns the new values; empty for an annulment */
-        void announce(StoredRow stored, ObjectNode columns, String grounds);
-    }
-
-    private final String name;
-    private final Supplier<RowChanges> changes;
-    private final RowForm fields = new RowForm();
-    private String owner = "it.initiative";
-    private String title = "''";
-    private String page;
-    private @Nullable String list;
-    private @Nullable Predicate<StoredRow> readers;
-    private Function<StoredRow, Permission> writers =
-            row -> Permission.granted().unless(true, () -> new NotAllowed("problem.record-not-correctable"));
-    private Function<StoredRow, Permission> correctors = row -> Permission.granted();
-    private @Nullable String formId;
-    private Function<StoredRow, FormPrefill> prefill = row -> FormPrefill.NONE;
-    private Rules rules = (stored, answers) -> List.of();
-    private Consumer<StoredRow> lock = row -> {};
-    private BiConsumer<StoredRow, ObjectNode> beforeSave = (row, columns) -> {};
-    private Optional<Consumer<StoredRow>> beforeAnnul = Optional.empty();
-    private Optional<Approval> approval = Optional.empty();
-    private Consumer<StoredRow> afterChange = row -> {};
-    private Set<String> parts = Set.of();
-    private Announcement announcement = (row, columns, grounds) -> {};
-    private BiConsumer<StoredRow, ObjectNode> beforeShow = (row, columns) -> {};
-    private BiFunction<StoredRow, FormSchema, FormSchema> adjustment = (row, schema) -> schema;
-    private BiPredicate<StoredRow, ObjectNode> partsWriter = (row, columns) -> false;
-    private final Map<String, Function<String, Optional<FormOption>>> openChoices = new HashMap<>();
-
-    Register(String name, Supplier<RowChanges> changes) {
-        this.name = name;
-        this.changes = changes;
-        this.page = "/records/" + name + "/{it.id}";
+    Register(Class<T> record, RecordStore<T> store, RowCorrections corrections, CommunityCalendar calendar) {
+        this.record = record;
+        this.store = store;
+        this.corrections = corrections;
+        this.calendar = calendar;
+        this.columns = new RegisterColumns<>(store.fields());
+        store.fields().forEach(it -> corrections.fields().map(it.name(), it.column()));
+        columns.title().ifPresent(it -> corrections.titledBy("it." + it.column()));
+        if (store.fields().stream().noneMatch(it -> it.name().equals("initiative"))) {
+            corrections.ownedBy("NULL");
+        }
+        listPath().ifPresent(it -> listedOn(it.replace("{id}", "{it.initiative}")));
+        ownPage().ifPresent(it -> corrections.shownOn(it.replace("{id}", "{it.id}")));
     }
 
     // The declaration. Each method changes it and returns it.
 
-    /** SQL for the initiative, if it is not {@code it.initiative}. Write {@code NULL} for a record without one. */
-    public Register ownedBy(String sql) {
-        owner = sql;
-        return this;
-    }
-
-    /** SQL for the record's name. It is logged, so it must not be the name of a person. */
-    public Register titledBy(String sql) {
-        title = sql;
-        return this;
-    }
-
-    /** The record's own page. The default is the page that every record has below {@code /records}. */
-    public Register shownOn(String path) {
-        page = path;
-        return this;
-    }
-
-    public Register listedOn(String path) {
-        list = path;
-        return this;
-    }
-
-    /** Replaces the read rule of the record type. */
-    public Register readableBy(Predicate<StoredRow> condition) {
-        readers = condition;
-        return this;
-    }
-
-    /** Who may correct and annul. Without this, nobody may. */
-    public Register writableBy(Function<StoredRow, Permission> permission) {
-        writers = permission;
-        return this;
-    }
-
-    /** Narrows {@link #writableBy} for corrections. */
-    public Register correctableBy(Function<StoredRow, Permission> permission) {
-        correctors = permission;
+    /** Who may add, correct and annul. Without this, nobody may. */
+    public Register<T> writableBy(Function<StoredRow, Permission> permission) {
+        corrections.writableBy(permission);
         return this;
     }
 
     /**
-     * The form in which the record is corrected, usually the one in which it was entered. Without one, it can only be annulled.
+     * The form in which the record is entered and corrected.
      *
-     * @param keys the fields that can be corrected. The column of {@code saidOn} is {@code said_on}; write {@code firm=organisation}
-     *     for another one
+     * @param event the audit event of a new record
+     * @param renamed fields whose column has another name, such as {@code firm=organisation}
      */
-    public Register form(String id, String... keys) {
-        formId = id;
-        for (String key : keys) {
-            String[] names = key.split("=", 2);
-            fields.map(names[0], names.length == 2 ? names[1] : JdbcUtils.convertPropertyNameToUnderscoreName(key));
-        }
+    public Register<T> form(String id, String event, String... renamed) {
+        corrections.form(id, renamed);
+        added = event;
+        return this;
+    }
+
+    /**
+     * Serves the {@link #form} at {@code <list>/new} and {@code POST /api<list>}. For other routes, extend {@link AddRecord} instead.
+     *
+     * @param summary for the OpenAPI document
+     * @param title the message key of the form's title and of the link to it; the button is {@code <title>.do}
+     * @param notice the message key that is shown after success
+     */
+    public Register<T> addCommand(String summary, String title, String notice) {
+        addTexts = new RegisterCommand.Texts(summary, title, notice);
+        commands.add(RegisterCommand.of(this, addTexts));
+        return this;
+    }
+
+    /**
+     * Serves the list, and the record's own page if its type declares one.
+     *
+     * @param prefix of the texts {@code <prefix>.title}, {@code <prefix>.none} and, if it exists, {@code <prefix>.lead}
+     */
+    public Register<T> pages(String prefix) {
+        texts = prefix;
+        return this;
+    }
+
+    /**
+     * Serves the same paths below {@code /api}.
+     *
+     * @param prefix of the permanent operation ids {@code <prefix>_all} and {@code <prefix>_one}
+     * @param summary of the list, for the OpenAPI document
+     */
+    public Register<T> api(String prefix, String summary) {
+        api = new Api(prefix, summary);
+        return this;
+    }
+
+    /** Further items of the select list on the row {@code it}, for components that have no column. */
+    public Register<T> selecting(String sql) {
+        store.alsoSelect(sql);
+        return this;
+    }
+
+    /** The descending order of the list. The default is the first date. */
+    public Register<T> newestFirst(SortKey... keys) {
+        columns.orderBy(keys);
+        return this;
+    }
+
+    /** Changes the list column of a {@link Listed} component. */
+    public Register<T> column(String component, Consumer<Column<T>> change) {
+        columns.change(component, change);
+        return this;
+    }
+
+    /** The page to return to after a change, with columns in braces, if it is not the list of the record type. */
+    public Register<T> listedOn(String path) {
+        corrections.listedOn(path);
+        home = path;
         return this;
     }
 
     /** The options and the currency of the form. Any reader of the record may cause this call. */
-    public Register prefilledBy(Function<StoredRow, FormPrefill> options) {
-        prefill = options;
+    public Register<T> prefilledBy(Function<StoredRow, FormPrefill> options) {
+        corrections.prefilledBy(options);
         return this;
     }
 
-    /** Changes the form for one record, for example to give its numbers a unit. */
-    public Register adjustedBy(BiFunction<StoredRow, FormSchema, FormSchema> change) {
-        adjustment = change;
+    public Register<T> checkedBy(RowCorrections.Rules across) {
+        corrections.checkedBy(across);
         return this;
     }
 
-    /** A choice that also accepts values that the form does not list, such as any firm by its tax id. */
-    public Register openChoice(String key, Function<String, Optional<FormOption>> lookup) {
-        openChoices.put(key, lookup);
-        return this;
-    }
-
-    /** Receives a copy of the columns before they fill the form. It may convert them, or add the values of parts. */
-    public Register beforeShow(BiConsumer<StoredRow, ObjectNode> hook) {
-        beforeShow = hook;
-        return this;
-    }
-
-    /** Stores the new values that belong to parts, removes them from the columns, and returns whether any changed. */
-    public Register partsSavedBy(BiPredicate<StoredRow, ObjectNode> writer) {
-        partsWriter = writer;
-        return this;
-    }
-
-    public Register announcedBy(Announcement hook) {
-        announcement = hook;
-        return this;
-    }
-
-    public Register checkedBy(Rules across) {
-        rules = across;
-        return this;
-    }
-
-    /** Takes a wider lock before the row's own, for rules that concern several rows. */
-    public Register lockedBy(Consumer<StoredRow> wider) {
-        lock = wider;
-        return this;
-    }
-
-    /** Receives the stored row and the new values by column. It may change these, or throw. */
-    public Register beforeSave(BiConsumer<StoredRow, ObjectNode> hook) {
-        beforeSave = hook;
-        return this;
-    }
-
-    /** May throw, or end what runs for the record, such as a process. */
-    public Register beforeAnnul(Consumer<StoredRow> hook) {
-        beforeAnnul = Optional.of(hook);
-        return this;
-    }
-
-    public Register approvedBy(Approval council) {
-        approval = Optional.of(council);
-        return this;
-    }
-
-    /** Receives the row as it was, after a correction or an annulment. */
-    public Register afterChange(Consumer<StoredRow> hook) {
-        afterChange = hook;
-        return this;
-    }
-
-    /** Tables whose rows are annulled with the record. A row in any other table that refers to it prevents the annulment. */
-    public Register parts(String... tables) {
-        parts = Set.of(tables);
+    /** Gives access to the other hooks, such as locks and parts. */
+    public Register<T> with(Consumer<RowCorrections> hooks) {
+        hooks.accept(corrections);
         return this;
     }
 
     // What was declared
 
-    @Override
-    public String type() {
-        return name;
+    public RecordStore<T> store() {
+        return store;
     }
 
     @Override
-    public StoredRow find(UUID id) {
-        return changes.get().readable(name, described(), id, readers);
+    public RowCorrections annullable() {
+        return corrections;
     }
 
     @Override
-    public StoredRow lock(UUID id) {
-        StoredRow row = find(id);
-        if (!row.annulled()) {
-            lock.accept(row);
-            changes.get().lock(name, id);
-        }
-        return find(id);
+    public List<GeneratedCommand<?, ?>> commands() {
+        return List.copyOf(commands);
     }
 
-    @Override
-    public String title(StoredRow row) {
-        return row.title();
+    /** The record's own page, or else the page that lists it. */
+    public String page(T stored) {
+        ObjectNode values = store.columns(stored);
+        String pattern = ownPage().map(it -> it.replace("{id}", "{it.id}")).orElse(home);
+        return COLUMN_IN_PATH.matcher(pattern).replaceAll(it -> values.path(it.group(1))
+                .asString());
     }
 
-    @Override
-    public String page(StoredRow row) {
-        return row.page();
+    Class<T> record() {
+        return record;
     }
 
-    @Override
-    public String list(StoredRow row) {
-        return row.list();
+    RegisterColumns<T> columns() {
+        return columns;
     }
 
-    @Override
-    public @Nullable String pagePattern() {
-        return page.endsWith("/{it.id}") ? page.replace("{it.id}", "{id}") : null;
+    Optional<String> listPath() {
+        return store.type().first(Aspect.InitiativeSection.class).map(Aspect.InitiativeSection::path);
     }
 
-    @Override
-    public @Nullable UUID initiative(StoredRow row) {
-        return row.owner();
+    Optional<String> ownPage() {
+        return store.type().ownPage();
     }
 
-    @Override
-    public Permission permission(StoredRow row) {
-        return row.annulled()
-                ? Permission.granted().unless(true, () -> StateMoved.slip("problem.record-annulled"))
-                : writers.apply(row);
+    String addedEvent() {
+        return Objects.requireNonNull(added, () -> "The register of " + record.getSimpleName() + " needs form(...)");
     }
 
-    @Override
-    public Permission correctionPermission(StoredRow row) {
-        return row.annulled() ? Permission.granted() : correctors.apply(row);
+    Optional<String> addLabel() {
+        return Optional.ofNullable(addTexts).map(RegisterCommand.Texts::title);
     }
 
-    @Override
-    public ChangeLog changes(StoredRow row) {
-        return changes.get().log(name, row);
+    Optional<String> texts() {
+        return Optional.ofNullable(texts);
     }
 
-    @Override
-    public boolean correctable() {
-        return formId != null;
+    Optional<Api> api() {
+        return Optional.ofNullable(api);
     }
 
-    @Override
-    public TaskForms.Handed form(StoredRow row) {
-        StoredRow shown = new StoredRow(
-                row.id(),
-                row.owner(),
-                row.title(),
-                row.page(),
-                row.list(),
-                row.columns().deepCopy());
-        beforeShow.accept(row, shown.columns());
-        TaskForms.Handed form = changes.get().form(Objects.requireNonNull(formId), fields, prefill.apply(row), shown);
-        return form.offering(adjustment.apply(row, form.schema()));
+    LocalDate today() {
+        return calendar.today();
     }
 
-    @Override
-    public UUID correct(StoredRow row, FormInput input, String grounds) {
-        return submit(row, input, grounds).id();
+    /** The row of a record that is not stored yet. */
+    StoredRow newRow(Map<String, UUID> references) {
+        UUID id = UUID.randomUUID();
+        ObjectNode values = JsonMapper.shared().valueToTree(references);
+        return new StoredRow(id, references.get("initiative"), "", "", "", values.put("id", id.toString()));
     }
 
-    @Override
-    public Submitted submit(StoredRow row, FormInput input, String grounds) {
-        ObjectNode sent = input.raw().deepCopy();
-        TaskForms.Handed form = input.form();
-        for (var choice : openChoices.entrySet()) {
-            Optional<FormOption> named =
-                    sent.path(choice.getKey()).asStringOpt().flatMap(choice.getValue());
-            if (named.isPresent()) {
-                sent.put(choice.getKey(), named.get().value());
-                form = form.choosing(choice.getKey(), named.get());
-            }
-        }
-        ObjectNode answers = input.validate(form, sent, ObjectNode.class, it -> rules.check(row, it));
-        ObjectNode columns = fields.columns(input.form().schema(), answers);
-        beforeSave.accept(row, columns);
-        Optional<UUID> item = approval.flatMap(it -> it.askToCorrect(row, columns, grounds));
-        if (!save(row, columns, grounds, input.evidence()) && item.isEmpty()) {
-            throw StateMoved.slip("problem.record-unchanged");
-        }
-        return new Submitted(row.id(), item.orElse(null));
-    }
-
-    /** Applies a correction that the council has approved. The caller holds the lock, and no permission is checked. */
-    public void correctApproved(UUID id, ObjectNode columns, String grounds) {
-        save(changes.get().stored(name, described(), id), columns, grounds, Map.of());
-    }
-
-    /** Returns false if nothing changed. */
-    private boolean save(StoredRow row, ObjectNode columns, String grounds, Map<String, String> evidence) {
-        announcement.announce(row, columns, grounds);
-        boolean changed = changes.get().correct(name, described(), row, columns, partsWriter, grounds, evidence);
-        if (changed) {
-            afterChange.accept(row);
-        }
-        return changed;
-    }
-
-    @Override
-    public Optional<String> warning(StoredRow row) {
-        return approvalToAnnul(row).map(it -> "annul.needs-council");
-    }
-
-    /** A hook may remove what refers to the record, so with one the answer is known only after it has run. */
-    @Override
-    public void requireUnused(StoredRow row) {
-        if (beforeAnnul.isEmpty() || approvalToAnnul(row).isPresent()) {
-            changes.get().requireUnused(name, parts, row);
-        }
-    }
-
-    @Override
-    public Optional<UUID> askCouncil(StoredRow row, String grounds) {
-        return approvalToAnnul(row).map(it -> {
-            changes.get().requireUnused(name, parts, row);
-            return it.askToAnnul(row, grounds);
-        });
-    }
-
-    private Optional<Approval> approvalToAnnul(StoredRow row) {
-        return approval.filter(it -> !row.annulled() && it.isNeededToAnnul(row));
-    }
-
-    /** Whether another record refers to this one, and so prevents its annulment. */
-    public boolean isUsed(UUID id) {
-        return changes.get().isUsed(name, parts, id);
-    }
-
-    /** Applies an annulment that the council has approved. The caller holds the lock, and no permission is checked. */
-    public void annulApproved(UUID id, String grounds) {
-        annul(changes.get().stored(name, described(), id), grounds);
-    }
-
-    @Override
-    public void annul(StoredRow row, String grounds) {
-        beforeAnnul.ifPresent(it -> it.accept(row));
-        announcement.announce(row, JsonNodeFactory.instance.objectNode(), grounds);
-        changes.get().annul(name, parts, row, grounds);
-        afterChange.accept(row);
-    }
-
-    private String described() {
-        return "CAST(%s AS uuid), CAST(%s AS text), %s, %s"
-                .formatted(owner, title, Searchable.link(page), Searchable.link(list == null ? page : list));
+    StoredRow row(T stored) {
+        String page = page(stored);
+        return new StoredRow(
+                store.id(stored), store.initiative(stored), columns.title(stored), page, page, store.columns(stored));
     }
 }

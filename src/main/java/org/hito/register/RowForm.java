@@ -22,7 +22,14 @@ final class RowForm {
     private final Map<String, String> columnsByKey = new LinkedHashMap<>();
 
     void map(String key, String column) {
+        columnsByKey.values().remove(column);
         columnsByKey.put(key, column);
+    }
+
+    Optional<String> keyOf(String column) {
+        return columnsByKey.keySet().stream()
+                .filter(key -> column.equals(columnsByKey.get(key)))
+                .findFirst();
     }
 
     /** The stored values, by the keys of the form. */

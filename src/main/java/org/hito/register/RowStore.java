@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.DeserializationFeature;
@@ -47,11 +48,31 @@ class RowStore {
                 .optional();
     }
 
-    void insert(String table, ObjectNode columns) {
-        jdbc.sql("INSERT INTO %1$s (%2$s) SELECT %2$s FROM jsonb_populate_record(NULL::%1$s, ?::jsonb)"
-                        .formatted(table, String.join(", ", columns.propertyNames())))
-                .param(withoutNulls(table, columns))
-                .update();
+    /** @param selected the select list for the stored row {@code it} */
+    <T> T insert(String table, ObjectNode columns, String selected, RowMapper<T> mapper) {
+        String sql =
+                """
+                WITH saved AS (INSERT INTO %1$s (%2$s) SELECT %2$s FROM jsonb_populate_record(NULL::%1$s, ?::jsonb) RETURNING *)
+                SELECT %3$s FROM saved it
+                """
+                        .formatted(table, list("", columns), selected);
+        return jdbc.sql(sql).param(withoutNulls(table, columns)).query(mapper).single();
+    }
+
+    /** Like {@link #insert}, for some columns of a stored row. */
+    <T> T replace(String table, UUID id, ObjectNode columns, String selected, RowMapper<T> mapper) {
+        String sql =
+                """
+                WITH saved AS (
+                  UPDATE %1$s it SET (%2$s) = ROW (%3$s) FROM jsonb_populate_record(NULL::%1$s, ?::jsonb) sent
+                  WHERE it.id = ? RETURNING it.*)
+                SELECT %4$s FROM saved it
+                """
+                        .formatted(table, list("", columns), list("sent.", columns), selected);
+        return jdbc.sql(sql)
+                .params(withoutNulls(table, columns), id)
+                .query(mapper)
+                .single();
     }
 
     /** Returns false if the row already has these values. */

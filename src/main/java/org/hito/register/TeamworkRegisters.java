@@ -9,9 +9,9 @@ import org.springframework.context.annotation.Configuration;
 class TeamworkRegisters {
 
     @Bean
-    Register todoRegister(Registers registers, TeamworkCorrections teamwork) {
+    RowCorrections todoRegister(Registers registers, TeamworkCorrections teamwork) {
         return registers
-                .of("todo")
+                .corrections("todo")
                 .titledBy("it.title")
                 .shownOn("/todos/{it.id}")
                 .listedOn("/initiatives/{it.initiative}/todos")
@@ -22,9 +22,9 @@ class TeamworkRegisters {
     }
 
     @Bean
-    Register commentRegister(Registers registers, TeamworkCorrections teamwork) {
+    RowCorrections commentRegister(Registers registers, TeamworkCorrections teamwork) {
         return registers
-                .of("comment")
+                .corrections("comment")
                 .titledBy("it.text")
                 .shownOn("/comments/{it.subject_kind}/{it.subject}")
                 .listedOn("/initiatives/{it.initiative}/comments")

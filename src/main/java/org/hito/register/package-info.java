@@ -1,4 +1,4 @@
-/** Stores, corrects and annuls plain records. A module declares each kind with a {@code Register} bean. */
+/** Stores, shows, corrects and annuls plain records. A module declares each kind with a {@code Register} bean. */
 @ApplicationModule(
         allowedDependencies = {
             "annulment",

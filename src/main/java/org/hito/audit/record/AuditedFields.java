@@ -96,6 +96,14 @@ record AuditedFields<T>(@Nullable Function<T, AuditStream> stream, List<Field<T>
                 .findFirst();
     }
 
+    Optional<String> authorColumn() {
+        return fields.stream()
+                .filter(it -> it.name.equals(Comparison.AUTHOR))
+                .flatMap(it -> Stream.ofNullable(it.select))
+                .map(select -> select.substring(0, select.indexOf(' ')))
+                .findFirst();
+    }
+
     boolean isEmpty() {
         return fields.isEmpty();
     }

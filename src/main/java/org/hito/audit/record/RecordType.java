@@ -276,6 +276,11 @@ public final class RecordType<T> {
 
     // Audited fields of a simple record
 
+    /** The {@link Audited} components of the record. Declare its page first. */
+    public RecordType<T> audited(Class<? extends Record> record) {
+        return AuditedComponents.addTo(this, record);
+    }
+
     /** Logs the id under this name. The record may then change: its row is compared with its latest entry. */
     public RecordType<T> identifiedBy(String field, Function<T, UUID> id) {
         return with(fields.identifiedBy(field, id));
@@ -438,6 +443,11 @@ public final class RecordType<T> {
         return first(Owner.class).isPresent();
     }
 
+    /** The column that {@link #recordedBy} names. */
+    public Optional<String> authorColumn() {
+        return fields.authorColumn();
+    }
+
     AuditedFields<T> fields() {
         return fields;
     }
@@ -458,7 +468,8 @@ public final class RecordType<T> {
                 : first(Aspect.HostPage.class).map(Aspect.HostPage::column).orElse("initiative");
     }
 
-    private Optional<String> ownPage() {
+    /** The path of the record's own page, with {@code {id}}. */
+    public Optional<String> ownPage() {
         return all(Page.class).stream().filter(Page::asOf).map(Page::path).findFirst();
     }
 }

@@ -9,6 +9,8 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.list.SortKey;
 import org.hito.register.Register;
 import org.hito.register.Registers;
 import org.hito.workflow.task.FormPrefill;
@@ -20,6 +22,8 @@ import org.springframework.stereotype.Component;
 class MarketStepRecords implements RecordDeclaration {
 
     static final String RECORDED = "business.market-step";
+
+    private static final String FIRM_NAME = "(SELECT name FROM organisation_view WHERE id = it.organisation)";
 
     static final RecordType<MarketStep> TYPE = RecordType.simple(
                     "market-step", "business_market_step", MarketStep::initiative)
@@ -51,20 +55,26 @@ class MarketStepRecords implements RecordDeclaration {
             .logged("market", it -> MarketStep.name(it.market(), Locale.forLanguageTag("es")));
 
     @Bean
-    static Register marketStepRegister(Registers registers, TeamAccess team, Participation participation) {
+    static Register<MarketStep> marketStepRegister(
+            Registers registers, TeamAccess team, Participation participation, CommunityCalendar calendar) {
         return registers
-                .of("market-step")
-                .titledBy("(SELECT name FROM organisation_view WHERE id = it.organisation) || ' · ' || it.market")
-                .listedOn("/initiatives/{it.initiative}/markets")
+                .of(TYPE, MarketStep.class)
+                .selecting("it.organisation AS firm_id, " + FIRM_NAME + " AS firm_name")
                 .writableBy(row -> team.permission(row.initiative()))
-                .form("record-market-step", "firm=organisation", "market", "stage", "reachedOn", "evidence")
+                .form("record-market-step", RECORDED, "firm=organisation")
                 .prefilledBy(row -> new FormPrefill(
                         null,
                         Map.of(
                                 "firms",
                                 participation.options(row.initiative()),
                                 "markets",
-                                RecordMarketStep.markets())));
+                                RecordMarketStep.markets())))
+                .checkedBy((row, answers) -> answers.notAhead("reachedOn", calendar))
+                .with(it -> it.titledBy(FIRM_NAME + " || ' · ' || it.market"))
+                .newestFirst(SortKey.date("reached_on"), SortKey.time("at"))
+                .api(
+                        "market",
+                        "List the progress of firms in foreign markets; a firm's newest entry for a market is its current stage");
     }
 
     @Override

@@ -7,24 +7,28 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.initiative.RecordAccess;
+import org.hito.register.RecordStore;
+import org.hito.register.Register;
 import org.springframework.stereotype.Component;
 
 /** Where firms stand abroad, for the team of their initiative and the auditor. */
 @Component
 public class Markets {
 
-    private final MarketStepTable table;
+    private static final String NEWEST = " ORDER BY it.reached_on DESC, it.at DESC, it.id DESC";
+
+    private final RecordStore<MarketStep> store;
     private final RecordAccess access;
 
-    Markets(MarketStepTable table, RecordAccess access) {
-        this.table = table;
+    Markets(Register<MarketStep> register, RecordAccess access) {
+        this.store = register.store();
         this.access = access;
     }
 
     /** Every step of an initiative, the newest first. */
     public List<MarketStep> steps(UUID initiative) {
         access.requireRead(MarketStepRecords.TYPE, initiative);
-        return table.of(initiative);
+        return store.where("it.initiative = ?" + NEWEST, initiative);
     }
 
     /** The last step of each firm in each market: where it stands. */
@@ -36,7 +40,7 @@ public class Markets {
 
     /** Steps of a firm in initiatives whose work the acting person sees. */
     public List<MarketStep> ofFirm(UUID organisation) {
-        return table.ofFirm(organisation).stream()
+        return ofItself(organisation).stream()
                 .collect(Collectors.groupingBy(MarketStep::initiative, LinkedHashMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
@@ -47,6 +51,6 @@ public class Markets {
 
     /** All of them, for the firm itself. */
     List<MarketStep> ofItself(UUID organisation) {
-        return table.ofFirm(organisation);
+        return store.where("it.organisation = ?" + NEWEST, organisation);
     }
 }

@@ -4,26 +4,21 @@ import java.text.Collator;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
-import org.hito.audit.Trail;
 import org.hito.command.CommandRoute;
 import org.hito.command.Target;
-import org.hito.firms.need.Need;
 import org.hito.form.FormOption;
 import org.hito.initiative.Initiative;
-import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
-import org.hito.organisation.register.Organisations;
-import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
-import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.register.AddRecord;
+import org.hito.register.Register;
 import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskForms;
@@ -32,7 +27,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
-import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Records how far a firm has come in a foreign market, and what helped it. */
@@ -46,7 +40,7 @@ import tools.jackson.databind.node.ObjectNode;
         status = HttpStatus.CREATED,
         back = "/initiatives/{id}/markets")
 @CommandForm(title = "business.abroad.record")
-public class RecordMarketStep implements FormCommand<Initiative, MarketStep> {
+public class RecordMarketStep extends AddRecord<Initiative, MarketStep> {
 
     private static final String FIRM = "firm";
     private static final String NOTHING = "NOTHING";
@@ -54,57 +48,33 @@ public class RecordMarketStep implements FormCommand<Initiative, MarketStep> {
     /** What lies between kind and id of what helped. */
     private static final String OF = ":";
 
-    private final MarketStepTable table;
     private final Participation participation;
     private final ObjectProvider<WhatHelped> helped;
-    private final Organisations organisations;
-    private final TeamAccess team;
-    private final Trail trail;
-    private final CurrentActor currentActor;
-    private final CommunityCalendar calendar;
     private final MessageSource texts;
-    private final JsonMapper json;
     private final Clock clock;
 
     RecordMarketStep(
-            MarketStepTable table,
+            Register<MarketStep> steps,
             Participation participation,
             ObjectProvider<WhatHelped> helped,
-            Organisations organisations,
-            TeamAccess team,
-            Trail trail,
-            CurrentActor currentActor,
-            CommunityCalendar calendar,
             MessageSource texts,
-            JsonMapper json,
             Clock clock) {
-        this.table = table;
+        super(steps, initiative -> Map.of("initiative", initiative.id()));
         this.participation = participation;
         this.helped = helped;
-        this.organisations = organisations;
-        this.team = team;
-        this.trail = trail;
-        this.currentActor = currentActor;
-        this.calendar = calendar;
         this.texts = texts;
-        this.json = json;
         this.clock = clock;
     }
 
     @Override
-    public Permission permission(Initiative initiative) {
-        return team.permission(initiative);
-    }
-
-    @Override
     public FormPrefill prefill(Initiative initiative) {
-        List<FormOption> firms = participation.options(initiative.id());
-        if (firms.isEmpty()) {
+        FormPrefill standard = super.prefill(initiative);
+        if (standard.options().getOrDefault("firms", List.of()).isEmpty()) {
             throw new StateMoved("problem.no-firm-abroad");
         }
-        ObjectNode data =
-                json.createObjectNode().put("reachedOn", calendar.today().toString());
-        return new FormPrefill(data, Map.of("firms", firms, "markets", markets(), "helped", helped(initiative.id())));
+        Map<String, List<FormOption>> options = new HashMap<>(standard.options());
+        options.put("helped", helped(initiative.id()));
+        return new FormPrefill(standard.data(), options);
     }
 
     @Override
@@ -133,26 +103,21 @@ public class RecordMarketStep implements FormCommand<Initiative, MarketStep> {
     }
 
     @Override
-    public MarketStep execute(Initiative subject, FormInput input) {
-        UUID initiative = subject.id();
-        participation.mustTakePart(initiative, Stream.of(input.raw().path(FIRM).asString("")));
-        RecordMarketStepForm form =
-                input.validate(RecordMarketStepForm.class, answers -> answers.notAhead("reachedOn", calendar));
-        UUID firm = UUID.fromString(form.firm());
-        MarketStep made = new MarketStep(
-                UUID.randomUUID(),
-                initiative,
-                new Need.Firm(firm, organisations.name(firm)),
-                form.market(),
-                form.stage(),
-                form.reachedOn(),
-                form.evidence().strip(),
-                help(initiative, form.helped()),
-                currentActor.person(),
-                clock.instant());
-        table.add(made);
-        trail.record(MarketStepRecords.TYPE.entry(MarketStepRecords.RECORDED, made));
-        return made;
+    public MarketStep execute(Initiative initiative, FormInput input) {
+        participation.mustTakePart(
+                initiative.id(), Stream.of(input.raw().path(FIRM).asString("")));
+        return super.execute(initiative, input);
+    }
+
+    @Override
+    protected void complete(ObjectNode columns, Initiative initiative, FormInput input) {
+        columns.put("at", clock.instant().toString());
+        MarketStep.Help help = help(initiative.id(), input.data().path("helped").asString());
+        if (help != null) {
+            columns.put("help_kind", help.kind())
+                    .put("help_id", help.id().toString())
+                    .put("help_name", help.name());
+        }
     }
 
     private MarketStep.@Nullable Help help(UUID initiative, String chosen) {

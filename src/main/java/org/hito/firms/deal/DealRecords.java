@@ -16,8 +16,8 @@ import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.LivingOrganisation;
-import org.hito.register.Register;
 import org.hito.register.Registers;
+import org.hito.register.RowCorrections;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
@@ -76,10 +76,10 @@ class DealRecords implements RecordDeclaration {
     }
 
     @Bean
-    static Register dealRegister(Registers registers, TeamAccess team, DealCorrections corrections) {
+    static RowCorrections dealRegister(Registers registers, TeamAccess team, DealCorrections corrections) {
         String initiative = "coalesce(it.initiative, (SELECT initiative FROM encounter WHERE id = it.encounter))";
         return registers
-                .of(DealTrail.DEAL)
+                .corrections(DealTrail.DEAL)
                 .ownedBy(initiative)
                 .titledBy("concat_ws(' · ', (SELECT name FROM organisation_view WHERE id = it.seller), it.what)")
                 .listedOn("/initiatives/{" + initiative + "}/deals")

@@ -18,8 +18,8 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.hito.initiative.TeamAccess;
-import org.hito.register.Register;
 import org.hito.register.Registers;
+import org.hito.register.RowCorrections;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
@@ -96,9 +96,9 @@ class EncounterRecords implements RecordDeclaration {
     }
 
     @Bean
-    static Register eventRegister(Registers registers, TeamAccess team, EncounterCorrections corrections) {
+    static RowCorrections eventRegister(Registers registers, TeamAccess team, EncounterCorrections corrections) {
         return registers
-                .of("event")
+                .corrections("event")
                 .titledBy("it.name")
                 .shownOn("/encounters/{it.id}")
                 .listedOn("/initiatives/{it.initiative}/encounters")

@@ -19,8 +19,8 @@ import org.hito.audit.record.Searchable;
 import org.hito.audit.record.Survivors;
 import org.hito.audit.record.TrailedRows;
 import org.hito.initiative.TeamAccess;
-import org.hito.register.Register;
 import org.hito.register.Registers;
+import org.hito.register.RowCorrections;
 import org.hito.workflow.task.FormPrefill;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
@@ -82,14 +82,14 @@ class NeedRecords implements RecordDeclaration {
     }
 
     @Bean
-    static Register needRegister(
+    static RowCorrections needRegister(
             Registers registers,
             TeamAccess team,
             RecordNeed recording,
             DismissedNeeds dismissals,
             ApplicationEventPublisher events) {
         return registers
-                .of(NEED)
+                .corrections(NEED)
                 .titledBy("it.what")
                 .shownOn("/needs/{it.id}")
                 .listedOn("/initiatives/{it.initiative}/needs")

@@ -12,8 +12,8 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.initiative.TeamAccess;
-import org.hito.register.Register;
 import org.hito.register.Registers;
+import org.hito.register.RowCorrections;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
@@ -86,9 +86,9 @@ class FirmNetworkRecords implements RecordDeclaration {
     }
 
     @Bean
-    static Register networkRegister(Registers registers, TeamAccess team) {
+    static RowCorrections networkRegister(Registers registers, TeamAccess team) {
         return registers
-                .of("network")
+                .corrections("network")
                 .titledBy("it.name")
                 .shownOn("/networks/{it.id}")
                 .listedOn("/initiatives/{it.initiative}/networks")
@@ -98,9 +98,10 @@ class FirmNetworkRecords implements RecordDeclaration {
     }
 
     @Bean
-    static Register networkEventRegister(Registers registers, TeamAccess team, NetworkEventCorrections corrections) {
+    static RowCorrections networkEventRegister(
+            Registers registers, TeamAccess team, NetworkEventCorrections corrections) {
         return registers
-                .of("network-event")
+                .corrections("network-event")
                 .ownedBy("(SELECT initiative FROM business_network WHERE id = it.network)")
                 .titledBy("it.words")
                 .shownOn("/networks/{it.network}")

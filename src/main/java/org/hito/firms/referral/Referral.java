@@ -3,6 +3,8 @@ package org.hito.firms.referral;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.UUID;
+import org.hito.audit.record.Audited;
+import org.hito.register.Listed;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,15 +15,17 @@ import org.jspecify.annotations.Nullable;
  * @param amount what the firm obtained, in Colombian pesos
  */
 public record Referral(
-        UUID id,
+        @Audited("referral") UUID id,
         UUID initiative,
-        UUID need,
-        String institution,
-        LocalDate referredOn,
-        @Nullable String notes,
-        ReferralOutcome outcome,
-        @Nullable LocalDate decidedOn,
-        @Nullable BigDecimal amount) {
+        @Audited("need") UUID need,
+        @Audited("institution") @Listed(value = "institution", title = true) String institution,
+        @Listed("need") String needTitle,
+        @Listed("firm") @Nullable String firmName,
+        @Audited("day") @Listed("date") LocalDate referredOn,
+        @Audited("referralNotes") @Nullable String notes,
+        @Audited("referralOutcome") @Listed("outcome") ReferralOutcome outcome,
+        @Audited("referralDecidedOn") @Nullable LocalDate decidedOn,
+        @Audited("amount") @Listed(value = "amount", currency = "COP") @Nullable BigDecimal amount) {
 
     /** What came of a referral. */
     public enum ReferralOutcome {

@@ -52,34 +52,36 @@ class ReferralRecords implements RecordDeclaration {
                     .decimal("amount", "it.amount"))
             .events(RECORDED, UPDATED)
             .amendable("referral", "business.referral-corrected", "business.referral-annulled")
-            .identifiedBy("referral", Referral::id)
-            .audited("need", "need", Referral::need)
-            .audited("institution", "institution", Referral::institution)
-            .audited("day", "referred_on", Referral::referredOn)
-            .audited("referralNotes", "notes", Referral::notes)
-            .audited("referralOutcome", "outcome", Referral::outcome)
-            .audited("referralDecidedOn", "decided_on", Referral::decidedOn)
-            .audited("amount", "amount", Referral::amount)
+            .audited(Referral.class)
             .recordedBy("person");
 
-    /** The outcome has a command of its own. */
+    /** A referral is added to a need by {@link ReferNeed}. */
     @Bean
-    static Register referralRegister(Registers registers, TeamAccess team) {
+    static Register<Referral> referralRegister(Registers registers, TeamAccess team) {
         return registers
-                .of("referral")
-                .titledBy("it.institution")
-                .listedOn("/needs/{it.need}")
+                .of(TYPE, Referral.class)
+                .selecting("(SELECT what FROM business_need WHERE id = it.need) AS need_title")
+                .selecting(
+                        "(SELECT o.name FROM business_need n JOIN organisation_view o ON o.id = n.organisation WHERE n.id = it.need) AS firm_name")
                 .writableBy(row -> team.permission(row.initiative()))
-                .form("refer-need", "institution", "referredOn", "notes")
-                .checkedBy(ReferralRecords::notAfterOutcome);
+                .form("refer-need", RECORDED)
+                .checkedBy(ReferralRecords::datesInOrder)
+                .listedOn(PAGE)
+                .pages("referral")
+                .column("needTitle", it -> it.link(referral -> "/needs/" + referral.need()))
+                .api("referral", "List or search the referrals of an initiative, the newest first");
     }
 
-    private static List<FieldError> notAfterOutcome(StoredRow row, Answers answers) {
+    /** Only the form of the outcome has both dates. A correction is compared with the stored outcome. */
+    private static List<FieldError> datesInOrder(StoredRow row, Answers answers) {
+        LocalDate referred = answers.day("referredOn").orElse(LocalDate.MIN);
+        if (answers.text("outcome").isPresent()) {
+            return answers.notBefore("decidedOn", referred);
+        }
         String decided = row.text("decided_on");
-        return answers.day("referredOn").stream()
-                .filter(it -> !decided.isEmpty() && it.isAfter(LocalDate.parse(decided)))
-                .map(it -> FieldError.notAfter("referredOn", LocalDate.parse(decided)))
-                .toList();
+        return !decided.isEmpty() && referred.isAfter(LocalDate.parse(decided))
+                ? List.of(FieldError.notAfter("referredOn", LocalDate.parse(decided)))
+                : List.of();
     }
 
     @Override

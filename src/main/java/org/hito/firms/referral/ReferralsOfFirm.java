@@ -1,10 +1,7 @@
 package org.hito.firms.referral;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.firms.need.Need;
 import org.hito.firms.need.Needs;
 import org.hito.firms.referral.Referral.ReferralOutcome;
@@ -44,14 +41,13 @@ class ReferralsOfFirm implements AboutOrganisation {
     }
 
     private Optional<Section> section(List<Need> readable, boolean linked) {
-        Map<UUID, String> needed = readable.stream().collect(Collectors.toMap(Need::id, Need::what));
         List<Line> lines = referrals.of(readable).stream()
                 .filter(it -> it.outcome() != ReferralOutcome.ANNULLED)
                 .map(it -> new Line(
-                        it.institution() + ": " + needed.get(it.need()),
+                        it.institution() + ": " + it.needTitle(),
                         note(it),
                         null,
-                        linked ? referrals.page(it) : null,
+                        linked ? "/needs/" + it.need() : null,
                         it.referredOn()))
                 .toList();
         return lines.isEmpty()

@@ -36,8 +36,8 @@ import org.hito.finance.receivable.ChargeChange;
 import org.hito.finance.receivable.ChargeList;
 import org.hito.finance.receivable.Payment;
 import org.hito.initiative.TeamAccess;
-import org.hito.register.Register;
 import org.hito.register.Registers;
+import org.hito.register.RowCorrections;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -179,9 +179,9 @@ class ChargeRecords implements RecordDeclaration {
 
     /** A delivery keeps the line and the price of its day, so a correction concerns later ones only. */
     @Bean
-    static Register serviceRegister(Registers registers, TeamAccess team) {
+    static RowCorrections serviceRegister(Registers registers, TeamAccess team) {
         return registers
-                .of("service")
+                .corrections("service")
                 .titledBy("it.name")
                 .shownOn("/services/{it.id}")
                 .listedOn("/initiatives/{it.initiative}/services")

@@ -18,8 +18,8 @@ import org.hito.initiative.TeamAccess;
 import org.hito.organisation.enrolment.Participation;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotFound;
-import org.hito.register.Register;
 import org.hito.register.Registers;
+import org.hito.register.RowCorrections;
 import org.hito.register.StoredRow;
 import org.hito.workflow.task.Answers;
 import org.hito.workflow.task.FormPrefill;
@@ -69,9 +69,9 @@ class DeliveryRegister {
     }
 
     @Bean
-    Register deliveryCorrectionRegister(Registers registers) {
+    RowCorrections deliveryCorrectionRegister(Registers registers) {
         return registers
-                .of("delivery")
+                .corrections("delivery")
                 .ownedBy("(SELECT initiative FROM cluster_service WHERE id = it.service)")
                 .titledBy(
                         """

@@ -8,8 +8,8 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
 import org.hito.initiative.Initiatives;
 import org.hito.platform.StateMoved;
-import org.hito.register.Register;
 import org.hito.register.Registers;
+import org.hito.register.RowCorrections;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
@@ -34,10 +34,10 @@ class ContinuityRecords implements RecordDeclaration {
 
     /** A backing that comes from phase I or from a setting is corrected there. */
     @Bean
-    static Register backingRegister(
+    static RowCorrections backingRegister(
             Registers registers, Initiatives initiatives, PrepareEnds ends, BackingTable table, ComingEnds coming) {
         return registers
-                .of("backing")
+                .corrections("backing")
                 .titledBy("it.name")
                 .shownOn("/initiatives/{it.initiative}/continuity")
                 .writableBy(row -> ends.permission(initiatives.get(row.initiative()))

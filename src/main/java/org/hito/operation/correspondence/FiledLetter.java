@@ -3,6 +3,8 @@ package org.hito.operation.correspondence;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import org.hito.audit.record.Audited;
+import org.hito.register.Listed;
 
 /**
  * A letter in an initiative's correspondence.
@@ -12,15 +14,15 @@ import java.util.UUID;
  * @param annulled filed by mistake; it keeps its number, so that the sequence has no gap
  */
 public record FiledLetter(
-        UUID id,
+        @Audited("letter") UUID id,
         UUID initiative,
-        LetterDirection direction,
-        String number,
-        LocalDate day,
-        String party,
-        String subject,
-        List<String> files,
-        boolean annulled) {
+        @Audited("letterNumber") @Listed("number") String number,
+        @Audited("letterDirection") @Listed("kind") LetterDirection direction,
+        @Audited("day") @Listed("date") LocalDate day,
+        @Audited("letterParty") @Listed("letter-party") String party,
+        @Audited("letterSubject") @Listed(value = "topic", title = true) String subject,
+        @Audited(value = "documents", as = Audited.Content.FILES) List<String> files,
+        @Audited("letterAnnulled") @Listed("letter-annulled") boolean annulled) {
 
     /** Whether a letter was received or sent. */
     public enum LetterDirection {

@@ -6,8 +6,12 @@ import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.initiative.InitiativeLocks;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
 import org.hito.initiative.TeamAccess;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.web.ListExport;
 import org.hito.register.Register;
 import org.hito.register.Registers;
 import org.springframework.context.annotation.Bean;
@@ -20,7 +24,6 @@ class LetterRecords implements RecordDeclaration {
     static final String FILED = "operation.letter-filed";
     static final String CORRECTED = "operation.letter-corrected";
     static final String ANNULLED = "operation.letter-annulled";
-    static final String TEXT = "it.number || ' ' || it.party || ' ' || it.subject";
 
     static final RecordType<FiledLetter> TYPE = RecordType.simple("letter", "operation_letter", FiledLetter::initiative)
             .readableBy(ReadRule.TEAM)
@@ -28,7 +31,7 @@ class LetterRecords implements RecordDeclaration {
             .listedOn("/initiatives/{id}/letters")
             .titledBy("number")
             .searchable(Searchable.of("letter", "operation_letter it", "it.subject", "/letters/{it.id}")
-                    .matching(TEXT)
+                    .matching("it.number || ' ' || it.party || ' ' || it.subject")
                     .noting("it.number || ' · ' || it.party")
                     .dated("it.day"))
             .liveTable(LiveTable.of("letters", "operation_letter it", "/letters/{it.id}")
@@ -42,34 +45,33 @@ class LetterRecords implements RecordDeclaration {
                     .date("date", "it.day"))
             .events(FILED, CORRECTED, ANNULLED)
             .amendable("letter", "operation.letter-amended", "operation.letter-removed")
-            .identifiedBy("letter", FiledLetter::id)
-            .audited("letterDirection", "direction", FiledLetter::direction)
-            .audited("letterNumber", "number", FiledLetter::number)
-            .audited("day", "day", FiledLetter::day)
-            .audited("letterParty", "party", FiledLetter::party)
-            .audited("letterSubject", "subject", FiledLetter::subject)
-            .auditedFiles("documents", "files", FiledLetter::files)
-            .audited("letterAnnulled", "annulled", FiledLetter::annulled)
+            .audited(FiledLetter.class)
             .recordedBy("person");
 
-    /** The title is the number, which {@link LetterRegister} does not give again after an annulment. */
+    /** The logged title is the number, which {@link LetterNumbers} does not give again after an annulment. */
     @Bean
-    static Register letterCorrections(
-            Registers registers, TeamAccess team, LetterRegister numbers, InitiativeLocks locks) {
+    static Register<FiledLetter> letterRegister(Registers registers, TeamAccess team, LetterNumbers numbers) {
         return registers
-                .of("letter")
-                .titledBy("it.number")
-                .shownOn("/letters/{it.id}")
-                .listedOn("/initiatives/{it.initiative}/letters")
+                .of(TYPE, FiledLetter.class)
                 .writableBy(row -> team.memberPermission(row.initiative()))
-                .lockedBy(row -> locks.lock(row.initiative()))
-                .form("file-letter", "direction", "number", "day", "party", "subject", "files")
-                .checkedBy((row, answers) -> numbers.duplicateNumber(row.id(), row.initiative(), answers))
-                .beforeSave((row, columns) -> {
-                    if (!columns.hasNonNull("number")) {
-                        columns.put("number", row.text("number"));
-                    }
-                });
+                .form("file-letter", FILED)
+                .checkedBy(numbers::duplicate)
+                .with(it -> it.titledBy("it.number").lockedBy(numbers::lock).beforeSave(numbers::assign))
+                .addCommand("File an incoming or outgoing letter", "letters.file", "letters.filed")
+                .pages("letters")
+                .newestFirst(SortKey.date("day"), SortKey.text("number"))
+                .column(
+                        "subject",
+                        it -> it.note(
+                                letter -> letter.annulled() ? ListExport.text("entry.data.letterAnnulled") : null))
+                .column("annulled", Column::exportOnly)
+                .api("correspondence", "List or search the letters of an initiative, the newest first");
+    }
+
+    @Bean
+    static SectionPage lettersSectionPage() {
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 75, "letters.title", "/letters")
+                .when(SectionPage.Reader::seesWork);
     }
 
     @Override

@@ -1,12 +1,12 @@
 package org.hito.operation.goal;
 
-import java.util.UUID;
+import java.util.Map;
 import org.hito.command.CommandRoute;
 import org.hito.command.None;
 import org.hito.platform.Permission;
+import org.hito.register.AddRecord;
+import org.hito.register.Register;
 import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
-import org.hito.workflow.task.FormInput;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.HttpStatus;
 
@@ -21,30 +21,18 @@ import org.springframework.http.HttpStatus;
         back = "/goals",
         notice = "goal.saved")
 @CommandForm(title = "goal.add", lead = "goal.add.lead", backLabel = "goal.list")
-public class AddGoal implements FormCommand<None, Goal> {
+public class AddGoal extends AddRecord<None, Goal> {
 
     private final Goals goals;
 
-    AddGoal(Goals goals) {
+    AddGoal(Register<Goal> register, Goals goals) {
+        super(register, none -> Map.of());
         this.goals = goals;
-    }
-
-    @Override
-    public Permission permission(None none) {
-        return goals.permission();
     }
 
     @Override
     public Permission precondition(None none) {
         return goals.belowLimit();
-    }
-
-    @Override
-    public Goal execute(None none, FormInput input) {
-        goals.lockList();
-        UUID id = UUID.randomUUID();
-        DefineGoalForm form = input.validate(DefineGoalForm.class, answers -> goals.codeInUse(id, answers));
-        return goals.save(GoalRecords.ADDED, form.toGoal(id, false));
     }
 
     @Override

@@ -1,13 +1,20 @@
 package org.hito.operation.goal;
 
 import java.util.UUID;
+import org.hito.audit.record.Audited;
 
 /**
  * A goal of the regional strategy or of a development plan.
  *
  * @param reference the document and section that state it; may be empty
  */
-public record Goal(UUID id, String code, String title, GoalSource source, String reference, boolean retired) {
+public record Goal(
+        @Audited("regionalGoal") UUID id,
+        @Audited("goalCode") String code,
+        @Audited("goalTitle") String title,
+        @Audited("goalSource") GoalSource source,
+        @Audited("goalReference") String reference,
+        @Audited("goalRetired") boolean retired) {
 
     public enum GoalSource {
         REGIONAL_STRATEGY,
@@ -20,9 +27,5 @@ public record Goal(UUID id, String code, String title, GoalSource source, String
 
     public String path() {
         return "/goals/" + id;
-    }
-
-    Goal withRetired(boolean value) {
-        return new Goal(id, code, title, source, reference, value);
     }
 }

@@ -41,12 +41,7 @@ class GoalRecords implements RecordDeclaration {
             .liveTable("goals")
             .events(ADDED, EDITED, RETIRED, RESTORED)
             .amendable("goal", "operation.goal-corrected", "operation.goal-annulled")
-            .identifiedBy("regionalGoal", Goal::id)
-            .audited("goalCode", "code", Goal::code)
-            .audited("goalTitle", "title", Goal::title)
-            .audited("goalSource", "source", Goal::source)
-            .audited("goalReference", "reference", Goal::reference)
-            .audited("goalRetired", "retired", Goal::retired);
+            .audited(Goal.class);
 
     static final RecordType<GoalLink> LINKS = RecordType.<GoalLink>simple(
                     "goal-link", "operation_goal_link", it -> it.subject().initiative())
@@ -84,18 +79,16 @@ class GoalRecords implements RecordDeclaration {
     }
 
     @Bean
-    static Register goalRegister(Registers registers, Goals goals) {
+    static Register<Goal> goalRegister(Registers registers, Goals goals) {
         return registers
-                .of("goal")
-                .ownedBy("NULL")
-                .titledBy("it.code || ' · ' || it.title")
-                .shownOn("/goals/{it.id}")
-                .listedOn("/goals")
+                .of(GOALS, Goal.class)
                 .writableBy(row -> goals.permission())
-                .lockedBy(row -> goals.lockList())
-                .form("define-goal", "code", "title", "source", "reference")
+                .form("define-goal", ADDED)
                 .checkedBy((row, answers) -> goals.codeInUse(row.id(), answers))
-                .beforeAnnul(row -> goals.requireNeverLinked(row.id()));
+                .listedOn("/goals")
+                .with(it -> it.titledBy("it.code || ' · ' || it.title")
+                        .lockedBy(row -> goals.lockList())
+                        .beforeAnnul(row -> goals.requireNeverLinked(row.id())));
     }
 
     private LiveTable linkTable() {

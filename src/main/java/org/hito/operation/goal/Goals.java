@@ -3,7 +3,6 @@ package org.hito.operation.goal;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.Trail;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.council.body.Bodies;
@@ -18,11 +17,13 @@ import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.hito.platform.StateMoved;
 import org.hito.platform.past.Past;
+import org.hito.register.RecordStore;
+import org.hito.register.Registers;
 import org.hito.workflow.task.Answers;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads and stores the regional goals. Every user may read them. */
+/** Reads the regional goals, and has the rules of their list. Every user may read them. */
 @Component
 public class Goals implements SubjectLoader<Goal> {
 
@@ -41,22 +42,20 @@ public class Goals implements SubjectLoader<Goal> {
     private final JdbcClient jdbc;
     private final Bodies bodies;
     private final SessionAccess sessions;
-    private final Trail trail;
+    private final RecordStore<Goal> store;
     private final Past past;
 
-    Goals(JdbcClient jdbc, Bodies bodies, SessionAccess sessions, Trail trail, Past past) {
+    Goals(JdbcClient jdbc, Bodies bodies, SessionAccess sessions, Registers registers, Past past) {
         this.jdbc = jdbc;
         this.bodies = bodies;
         this.sessions = sessions;
-        this.trail = trail;
+        this.store = registers.store(GoalRecords.GOALS, Goal.class);
         this.past = past;
     }
 
     /** By code, with retired goals last. */
     public List<Goal> all() {
-        return ReadOnce.read(new All(), () -> jdbc.sql("SELECT * FROM operation_goal" + ORDER)
-                .query(ROW)
-                .list());
+        return ReadOnce.read(new All(), () -> store.where("true" + ORDER));
     }
 
     public List<Goal> active() {
@@ -93,18 +92,8 @@ public class Goals implements SubjectLoader<Goal> {
                 .toList();
     }
 
-    /** Stores the goal and writes its audit entry. */
-    Goal save(String event, Goal goal) {
-        jdbc.sql(
-                        """
-                        INSERT INTO operation_goal (id, code, title, source, reference, retired) VALUES (?, ?, ?, ?, ?, ?)
-                        ON CONFLICT (id) DO UPDATE SET code = excluded.code, title = excluded.title, source = excluded.source,
-                          reference = excluded.reference, retired = excluded.retired
-                        """)
-                .params(goal.id(), goal.code(), goal.title(), goal.source().name(), goal.reference(), goal.retired())
-                .update();
-        trail.record(GoalRecords.GOALS.entry(event, goal));
-        return goal;
+    Goal setRetired(Goal goal, boolean retired) {
+        return store.change(goal, retired ? GoalRecords.RETIRED : GoalRecords.RESTORED, "retired", retired);
     }
 
     /** A link that was removed stays in the history of its initiative, and so does its goal. */

@@ -30,6 +30,6 @@ public class RestoreGoal implements ButtonCommand<Goal, Goal> {
 
     @Override
     public Goal execute(Goal goal) {
-        return goals.save(GoalRecords.RESTORED, goal.withRetired(false));
+        return goals.setRetired(goal, false);
     }
 }

@@ -28,6 +28,6 @@ public class RetireGoal implements ButtonCommand<Goal, Goal> {
 
     @Override
     public Goal execute(Goal goal) {
-        return goals.save(GoalRecords.RETIRED, goal.withRetired(true));
+        return goals.setRetired(goal, true);
     }
 }

@@ -25,6 +25,35 @@ import org.springframework.stereotype.Component;
 @Component
 class CommunicationRecords implements RecordDeclaration {
 
+    static final String RECORDED = "operation.communicated";
+
+    static final RecordType<Communication> TYPE = RecordType.simple(
+                    "communication", "operation_communication", Communication::initiative)
+            .liveTable(LiveTable.of(
+                            "communications",
+                            "operation_communication it",
+                            "/initiatives/{it.initiative}/communications")
+                    .files("it.material")
+                    .initiative("it.initiative")
+                    .text("text", "it.told")
+                    .code("audience", "it.audience", "Audience", PublicAudience.values())
+                    .flag("press", "it.audience = 'ECONOMIC_PRESS' OR it.means && ARRAY['PRESS', 'INTERVIEWS']")
+                    .date("date", "it.on_day")
+                    .integer("reach", "it.reach"))
+            .readableBy(READERS)
+            .searchable(Searchable.of(
+                            "communication",
+                            "operation_communication it",
+                            "it.told",
+                            "/initiatives/{it.initiative}/communications")
+                    .dated("it.on_day"))
+            .events(RECORDED)
+            .amendable("communication", "operation.communication-corrected", "operation.communication-annulled")
+            .listedOn("/initiatives/{id}/communications")
+            .files(PageFiles.of(
+                    "/initiatives/{id}/communications",
+                    "SELECT initiative AS id, initiative, material AS files FROM operation_communication"));
+
     private static final List<String> LATER = List.of("means", "documents", "recordedAt");
 
     private final TrailedRows rows;
@@ -35,49 +64,24 @@ class CommunicationRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(RecordType.of("communication", "operation_communication")
-                .liveTable(LiveTable.of(
-                                "communications",
-                                "operation_communication it",
-                                "/initiatives/{it.initiative}/communications")
-                        .files("it.material")
-                        .initiative("it.initiative")
-                        .text("text", "it.told")
-                        .code("audience", "it.audience", "Audience", PublicAudience.values())
-                        .flag("press", "it.audience = 'ECONOMIC_PRESS' OR it.means && ARRAY['PRESS', 'INTERVIEWS']")
-                        .date("date", "it.on_day")
-                        .integer("reach", "it.reach"))
-                .readableBy(READERS)
-                .searchable(Searchable.of(
-                                "communication",
-                                "operation_communication it",
-                                "it.told",
-                                "/initiatives/{it.initiative}/communications")
-                        .dated("it.on_day"))
-                .events("operation.communicated")
-                .amendable("communication", "operation.communication-corrected", "operation.communication-annulled")
-                .listedOn("/initiatives/{id}/communications")
-                .files(PageFiles.of(
-                        "/initiatives/{id}/communications",
-                        "SELECT initiative AS id, initiative, material AS files FROM operation_communication"))
-                .comparedBy(this::comparisons));
+        return List.of(TYPE.comparedBy(this::comparisons));
     }
 
     @Bean
-    static Register communicationRegister(Registers registers, TeamAccess team, CommunityCalendar calendar) {
+    static Register<Communication> communicationRegister(
+            Registers registers, TeamAccess team, CommunityCalendar calendar) {
         return registers
-                .of("communication")
-                .titledBy("it.told")
-                .listedOn("/initiatives/{it.initiative}/communications")
+                .of(TYPE, Communication.class)
                 .writableBy(row -> team.permission(row.initiative()))
-                .form("record-communication", "audience", "means", "told", "day=on_day", "reach", "material")
-                .checkedBy((row, answers) -> answers.notAhead("day", calendar));
+                .form("record-communication", RECORDED, "day=on_day")
+                .checkedBy((row, answers) -> answers.notAhead("day", calendar))
+                .with(it -> it.titledBy("it.told"));
     }
 
     private List<Comparison> comparisons() {
         return List.of(new Comparison(
                         "communication",
-                        Set.of("operation.communicated"),
+                        Set.of(RECORDED),
                         List.of("id"),
                         List.of("audience", "told", "day", "reach", AUTHOR, "means", "documents", "recordedAt"),
                         Match.EACH,

@@ -1,23 +1,19 @@
 package org.hito.operation.outreach;
 
 import java.time.Clock;
-import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.UUID;
-import org.hito.audit.AuditStream;
-import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
-import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CurrentActor;
-import org.hito.platform.Permission;
+import org.hito.register.AddRecord;
+import org.hito.register.Register;
 import org.hito.workflow.task.CommandForm;
-import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.StartFormPage;
@@ -39,11 +35,9 @@ import tools.jackson.databind.node.ObjectNode;
         notice = "outreach.recorded",
         back = "/initiatives/{id}/communications")
 @CommandForm(title = "outreach.record", lead = "outreach.record.lead")
-public class RecordCommunication implements FormCommand<Initiative, Communication>, SubjectLoader<Initiative> {
+public class RecordCommunication extends AddRecord<Initiative, Communication> implements SubjectLoader<Initiative> {
 
-    private final TeamAccess access;
     private final Communications communications;
-    private final Trail trail;
     private final CurrentActor currentActor;
     private final CommunityCalendar calendar;
     private final Clock clock;
@@ -51,17 +45,15 @@ public class RecordCommunication implements FormCommand<Initiative, Communicatio
     private final InitiativeAccess initiatives;
 
     RecordCommunication(
-            TeamAccess access,
+            Register<Communication> register,
             Communications communications,
-            Trail trail,
             CurrentActor currentActor,
             CommunityCalendar calendar,
             Clock clock,
             JsonMapper json,
             InitiativeAccess initiatives) {
-        this.access = access;
+        super(register, initiative -> Map.of("initiative", initiative.id()));
         this.communications = communications;
-        this.trail = trail;
         this.currentActor = currentActor;
         this.calendar = calendar;
         this.clock = clock;
@@ -88,11 +80,6 @@ public class RecordCommunication implements FormCommand<Initiative, Communicatio
     @Override
     public UUID initiative(Initiative initiative) {
         return initiative.id();
-    }
-
-    @Override
-    public Permission permission(Initiative initiative) {
-        return access.permission(initiative);
     }
 
     /** Starts with the next planned communication. */
@@ -127,23 +114,15 @@ public class RecordCommunication implements FormCommand<Initiative, Communicatio
     }
 
     @Override
-    public Communication execute(Initiative subject, FormInput input) {
-        UUID initiative = subject.id();
-        RecordCommunicationForm form =
-                input.validate(RecordCommunicationForm.class, answers -> answers.notAhead("day", calendar));
-        Communication made = new Communication(
-                UUID.randomUUID(),
-                initiative,
-                form.audience(),
-                form.means(),
-                form.told().strip(),
-                form.day(),
-                form.reach(),
-                Objects.requireNonNullElse(form.material(), List.of()),
-                currentActor.person(),
-                clock.instant());
-        communications.add(made);
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative), "operation.communicated")
+    protected void complete(ObjectNode columns, Initiative initiative, FormInput input) {
+        columns.put("recorded_by", currentActor.person().toString())
+                .put("recorded_at", clock.instant().toString());
+    }
+
+    /** The entry is written by hand, because its released field {@code id} is a reserved name. */
+    @Override
+    protected TrailEntry entry(Communication made, FormInput input) {
+        return super.entry(made, input)
                 .with("id", made.id().toString())
                 .with("audience", made.audience().name())
                 .with("told", made.told())
@@ -152,8 +131,7 @@ public class RecordCommunication implements FormCommand<Initiative, Communicatio
                 .with("means", made.means().stream().map(Enum::name).toList())
                 .with("documents", made.material())
                 .with("recordedAt", made.recordedAt().toString())
-                .evidence(input.evidence()));
-        return made;
+                .evidence(input.evidence());
     }
 
     @Override

@@ -57,6 +57,11 @@ public class Lists {
         return of(name, new MemorySource<>(rows));
     }
 
+    /** A value as a cell shows it. */
+    public String text(Object value) {
+        return format.text(value);
+    }
+
     <T> ListView<T> read(RecordList<T> list, Model model) {
         ListParameters url = new ListParameters(request, list.prefix);
         ListFilters<T> filters = new ListFilters<>(list, url, format);

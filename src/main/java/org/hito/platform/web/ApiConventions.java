@@ -1,12 +1,15 @@
 package org.hito.platform.web;
 
+import io.swagger.v3.oas.models.OpenAPI;
 import io.swagger.v3.oas.models.Operation;
 import io.swagger.v3.oas.models.media.Content;
 import io.swagger.v3.oas.models.media.MediaType;
 import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.responses.ApiResponse;
+import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.TreeMap;
+import org.springdoc.core.utils.SpringDocAnnotationsUtils;
 
 /** What the OpenAPI operations of controllers and commands have in common. */
 public final class ApiConventions {
@@ -46,5 +49,16 @@ public final class ApiConventions {
                         .addMediaType(
                                 "application/problem+json",
                                 new MediaType().schema(new Schema<>().$ref("#/components/schemas/" + PROBLEM))));
+    }
+
+    /** A JSON body of this type. */
+    public static Content json(Type type, OpenAPI document) {
+        return new Content().addMediaType("application/json", new MediaType().schema(schema(type, document)));
+    }
+
+    /** Adds the type to the document's components if it is a record. */
+    public static Schema<?> schema(Type type, OpenAPI document) {
+        return SpringDocAnnotationsUtils.extractSchema(
+                document.getComponents(), type, null, null, document.getSpecVersion());
     }
 }

@@ -12,8 +12,8 @@ import org.hito.audit.record.Searchable;
 import org.hito.platform.CurrentActor;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.WorkingGroups;
-import org.hito.register.Register;
 import org.hito.register.Registers;
+import org.hito.register.RowCorrections;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
@@ -59,9 +59,10 @@ class GroupRecords implements RecordDeclaration {
 
     /** {@link ChangeWorkingGroup} corrects a group, so this only annuls it. */
     @Bean
-    static Register groupRegister(Registers registers, ProjectAccess access, WorkingGroups groups, CurrentActor actor) {
+    static RowCorrections groupRegister(
+            Registers registers, ProjectAccess access, WorkingGroups groups, CurrentActor actor) {
         return registers
-                .of("group")
+                .corrections("group")
                 .titledBy("it.theme")
                 .shownOn("/groups/{it.id}")
                 .listedOn("/initiatives/{it.initiative}/groups")

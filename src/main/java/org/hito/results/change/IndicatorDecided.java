@@ -13,7 +13,7 @@ import org.hito.council.round.RoundClosed;
 import org.hito.council.rule.Outcome;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
-import org.hito.register.Register;
+import org.hito.register.RowCorrections;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
 import org.hito.workflow.task.Notices;
@@ -32,14 +32,14 @@ class IndicatorDecided implements Recallable {
 
     private final IndicatorChanges changes;
     private final Indicators indicators;
-    private final Register register;
+    private final RowCorrections register;
     private final Successions successions;
     private final Notices notices;
     private final CurrentActor actor;
     private final Trail trail;
     private final JsonMapper json;
 
-    IndicatorDecided(IndicatorChanges changes, Indicators indicators, Register indicatorCorrectionRegister, Successions successions, Notices notices, CurrentActor actor, Trail trail, JsonMapper json) {
+    IndicatorDecided(IndicatorChanges changes, Indicators indicators, RowCorrections indicatorCorrectionRegister, Successions successions, Notices notices, CurrentActor actor, Trail trail, JsonMapper json) {
         this.changes = changes;
         this.indicators = indicators;
         this.register = indicatorCorrectionRegister;

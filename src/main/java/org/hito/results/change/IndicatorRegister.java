@@ -9,8 +9,8 @@ import java.util.Map;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.PlainName;
-import org.hito.register.Register;
 import org.hito.register.Registers;
+import org.hito.register.RowCorrections;
 import org.hito.register.StoredRow;
 import org.hito.results.indicator.Baseline;
 import org.hito.results.indicator.Indicator;
@@ -55,9 +55,9 @@ class IndicatorRegister {
     }
 
     @Bean
-    Register indicatorCorrectionRegister(Registers registers) {
+    RowCorrections indicatorCorrectionRegister(Registers registers) {
         return registers
-                .of("indicator")
+                .corrections("indicator")
                 .titledBy("it.name")
                 .shownOn("/indicators/{it.id}")
                 .listedOn("/initiatives/{it.initiative}/results")

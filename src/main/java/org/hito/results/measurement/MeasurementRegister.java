@@ -12,8 +12,8 @@ import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.StateMoved;
-import org.hito.register.Register;
 import org.hito.register.Registers;
+import org.hito.register.RowCorrections;
 import org.hito.register.StoredRow;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.indicator.Indicators;
@@ -57,9 +57,9 @@ class MeasurementRegister {
     }
 
     @Bean
-    Register measurementCorrectionRegister(Registers registers) {
+    RowCorrections measurementCorrectionRegister(Registers registers) {
         return registers
-                .of("measurement")
+                .corrections("measurement")
                 .ownedBy("(SELECT initiative FROM results_indicator WHERE id = it.indicator)")
                 .titledBy(
                         """

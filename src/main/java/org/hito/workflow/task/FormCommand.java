@@ -7,6 +7,12 @@ import org.springframework.ui.Model;
 /** A command whose input is a Camunda form with a page of its own. Annotate it with {@link CommandForm} as well. */
 public interface FormCommand<S, R> extends Command<S, R> {
 
+    /** Takes the place of the annotation in a generated command. */
+    interface Generated {
+
+        CommandForm page();
+    }
+
     /** The form's initial data and options. */
     default FormPrefill prefill(S subject) {
         return FormPrefill.NONE;

@@ -45,6 +45,15 @@ public class FormCommands {
         return submit(commands.definition(type), target, new SentForm(data, null), (subject, result) -> result);
     }
 
+    /** Runs a generated command, which has no class to be named by. */
+    public void submit(String formId, UUID subject, ObjectNode data) {
+        CommandDefinition<?, ?> definition = commands.all().stream()
+                .filter(it -> it.route().name().equals(formId))
+                .findFirst()
+                .orElseThrow();
+        submit(definition, Target.of(subject), new SentForm(data, null), (found, result) -> result);
+    }
+
     /** The answers to a form that another kind of command has prepared. */
     public FormInput input(TaskForms.Handed form, ObjectNode answers, @Nullable UUID initiative) {
         return new FormInput(submission, form, answers, initiative, Permission::granted);
@@ -141,6 +150,9 @@ public class FormCommands {
     }
 
     static CommandForm page(CommandDefinition<?, ?> definition) {
+        if (definition.command() instanceof FormCommand.Generated generated) {
+            return generated.page();
+        }
         return Objects.requireNonNull(
                 definition.type().getAnnotation(CommandForm.class), () -> definition.type() + " needs a @CommandForm");
     }

@@ -12,6 +12,7 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -87,15 +88,29 @@ class ModelCodeTest {
                 .collect(Collectors.toCollection(TreeSet::new));
         // This command draws its form by itself.
         used.add("council/show-of-hands");
-        // Only a register uses this one.
-        used.add("operation/edit-comment");
         Map<String, String> byId =
                 forms().map(ModelCodeTest::name).collect(Collectors.toMap(it -> it.split("/")[1], it -> it));
+        formsOfRegisters().forEach(it -> used.add(byId.getOrDefault(it, it)));
         Declared.implementationsOf(FormCommand.class)
                 .flatMap(it -> Stream.ofNullable(it.getAnnotation(CommandRoute.class)))
                 .forEach(it -> used.add(byId.getOrDefault(it.name(), it.name())));
 
         assertThat(new TreeSet<>(forms().map(ModelCodeTest::name).toList())).isEqualTo(used);
+    }
+
+    /** A register names its form in a call, not in an annotation. */
+    private static List<String> formsOfRegisters() throws IOException {
+        Pattern call = Pattern.compile("\\.form\\(\"([a-z-]+)\"");
+        List<String> forms = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            for (Path file : files.filter(it -> it.toString().endsWith(".java")).toList()) {
+                String source = Files.readString(file);
+                if (source.contains("Registers registers")) {
+                    call.matcher(source).results().forEach(it -> forms.add(it.group(1)));
+                }
+            }
+        }
+        return forms;
     }
 
     static Stream<Path> forms() throws IOException {

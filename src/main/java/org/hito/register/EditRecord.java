@@ -1,0 +1,93 @@
+package org.hito.register;
+
+import java.util.UUID;
+import org.hito.audit.ChangeLog;
+import org.hito.command.Edit;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.form.FormField;
+import org.hito.platform.Permission;
+import org.hito.workflow.task.FormCommand;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.TaskForms;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Changes a record of a register in a form of its own, for a normal next step such as an outcome. It asks for no reason, and logs the
+ * whole record under its own event. Mistakes need no such command, because every register corrects them.
+ */
+public abstract class EditRecord<T extends Record> implements FormCommand<T, T>, Edit<T>, SubjectLoader<T> {
+
+    private final Register<T> register;
+    private final String[] events;
+
+    /** @param events those that {@link #event} may return; the first is its default */
+    protected EditRecord(Register<T> register, String... events) {
+        this.register = register;
+        this.events = events.clone();
+    }
+
+    /** Changes the columns before they are stored. The input has been validated. */
+    protected void complete(ObjectNode columns, T before) {}
+
+    protected String event(T before, ObjectNode columns) {
+        return events[0];
+    }
+
+    @Override
+    public Permission permission(T record) {
+        return register.annullable().permission(register.row(record));
+    }
+
+    @Override
+    public ChangeLog changes(T record) {
+        StoredRow row = register.row(record);
+        return ChangeLog.of(row.stream(), events).about(row.id());
+    }
+
+    @Override
+    public FormPrefill prefill(T record) {
+        StoredRow row = register.row(record);
+        FormPrefill options = register.annullable().options(row);
+        ObjectNode data = register.annullable().fields().answers(row);
+        return new FormPrefill(data, options.options(), options.currency(), options.hidden(), options.help());
+    }
+
+    /** The record has more values than the form has fields. */
+    @Override
+    public TaskForms.Handed adjust(TaskForms.Handed form, T record) {
+        form.initial()
+                .retain(FormField.flatten(form.schema().fields()).stream()
+                        .map(FormField::key)
+                        .toList());
+        return form;
+    }
+
+    @Override
+    public T execute(T before, FormInput input) {
+        ObjectNode columns = register.annullable().accept(register.row(before), input, it -> complete(it, before));
+        return register.store().change(before, event(before, columns), columns);
+    }
+
+    @Override
+    public T find(Target target) {
+        return register.store().get(target.text("id"));
+    }
+
+    @Override
+    public String page(T record) {
+        return register.page(record);
+    }
+
+    @Override
+    public String title(T record) {
+        return register.columns().title(record);
+    }
+
+    @Override
+    public @Nullable UUID initiative(T record) {
+        return register.store().initiative(record);
+    }
+}

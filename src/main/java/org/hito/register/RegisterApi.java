@@ -1,0 +1,29 @@
+package org.hito.register;
+
+import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseBody;
+
+/** Serves the GET routes of one register in the REST API. */
+record RegisterApi<T extends Record>(Register<T> register) {
+
+    @ResponseBody
+    PageOf<T> list(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "") String q,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        return register.columns()
+                .ordered(register.store().of(Ids.ofInitiative(id), q))
+                .page(after, PageLimit.of(limit));
+    }
+
+    @ResponseBody
+    T one(@PathVariable String id) {
+        return register.store().get(id);
+    }
+}
