@@ -28,6 +28,7 @@ import org.hito.testing.Api;
 import org.hito.testing.As;
 import org.hito.testing.Community;
 import org.hito.testing.HitoTest;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
 import org.springframework.core.type.filter.AssignableTypeFilter;
 import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -127,6 +129,7 @@ class EveryRecordTypeTest {
         UnaryOperator<String> page = mistake.page();
         if (page != null) {
             assertThat(read(auditor, page.apply(entered) + "?at=" + then)).contains(mistake.wrong());
+            assertThat(redirect(auditor, page.apply(entered))).isIn(null, path);
         }
         assertThat(check.findAll()).isEmpty();
     }
@@ -194,8 +197,19 @@ class EveryRecordTypeTest {
         return figures;
     }
 
+    /** Null if the page is still there, as that of a list is. */
+    private @Nullable String redirect(UUID user, String page) throws Exception {
+        var response = mvc.perform(request(user, page)).andReturn().getResponse();
+        assertThat(response.getStatus()).as(page).isIn(200, 302);
+        return response.getRedirectedUrl();
+    }
+
     private String read(UUID user, String path) {
-        return Answer.of(mvc, 200, get(path).with(path.startsWith("/api/") ? as.person(user) : as.visitor(user)));
+        return Answer.of(mvc, 200, request(user, path));
+    }
+
+    private MockHttpServletRequestBuilder request(UUID user, String path) {
+        return get(path).with(path.startsWith("/api/") ? as.person(user) : as.visitor(user));
     }
 
     private String send(int status, UUID user, String path, Map<String, Object> body) {

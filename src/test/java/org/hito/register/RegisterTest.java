@@ -2,6 +2,9 @@ package org.hito.register;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.redirectedUrl;
+import static org.springframework.test.web.servlet.result.MockMvcResultMatchers.status;
 
 import java.util.List;
 import java.util.Map;
@@ -20,7 +23,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
-/** The rules that all registers share, tried on needs. */
+/** The rules that all registers share, tried on needs, letters, referrals and goals. */
 @HitoTest
 class RegisterTest {
 
@@ -133,6 +136,75 @@ class RegisterTest {
                 .contains("Registros anulados: 1", "Banco del Norte");
         assertThat(scene.get(scene.path() + "/needs").findValuesAsString("what"))
                 .containsExactly("Remitida");
+    }
+
+    @Test
+    void theDeclarationGivesAPageThatShowsTheFieldsAsText() {
+        Map<String, Object> letter = Map.of("direction", "OUTGOING", "day", scene.today, "party", "<b>Gobernación</b>", "subject", "Aval");
+        JsonNode filed = scene.submit(201, scene.path() + "/letters", letter);
+
+        assertThat(scene.page("/letters/" + filed.path("id").asString()))
+                .contains("<h1>Aval</h1>", filed.path("number").asString(), "Enviada", "&lt;b&gt;Gobernación", "ningún archivo")
+                .doesNotContain("Anulada");
+        assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/letters/new")).contains(scene.today.toString());
+    }
+
+    @Test
+    void theDeclarationGivesAListThatSearchesComputedColumnsAndSumsMoney() {
+        String credit = need("Capital de trabajo");
+        obtain(refer(credit, "Banco Norte"), "Banco Norte", 3_000_000);
+        obtain(refer(credit, "Banco Sur"), "Banco Sur", 4_000_000);
+        refer(need("Certificación"), "Icontec");
+        String list = "/initiatives/" + scene.stage.initiative() + "/referrals";
+
+        assertThat(scene.page(list + "?q=capital&sort=institution"))
+                .containsSubsequence("Banco Norte", "Telares", "Banco Sur")
+                .contains("7.000.000", "/needs/" + credit)
+                .doesNotContain("Icontec");
+        assertThat(scene.page(list + "?outcome=PENDING")).contains("Icontec").doesNotContain("Banco Sur");
+        assertThat(scene.get("/api" + list + "?q=certificacion").findValuesAsString("institution")).containsExactly("Icontec");
+        assertThat(differences()).isEmpty();
+    }
+
+    @Test
+    void onlyThoseWhoMayReadAnAnnulmentAreSentToIt() throws Exception {
+        String need = need("Duplicada");
+        scene.annul(200, "need", need);
+        UUID chair = scene.bean(CreationScene.class).chair(scene.stage);
+
+        scene.api.mvc().perform(get("/needs/" + need).with(scene.api.as().visitor(scene.stage.director())))
+                .andExpect(redirectedUrl("/records/need/" + need));
+        scene.api.mvc().perform(get("/needs/" + need).with(scene.api.as().visitor(chair))).andExpect(status().isNotFound());
+        scene.api.call(404, scene.stage.director(), "GET /api/needs/" + need, null);
+    }
+
+    @Test
+    void theListOfGoalsShowsAnnulledOnesOnRequest() {
+        UUID chair = scene.bean(CreationScene.class).chair(scene.stage);
+        Map<String, Object> goal = Map.of("code", "P-1", "title", "De prueba", "source", "DEVELOPMENT_PLAN");
+        String path = "/records/goal/" + scene.api.call(201, chair, "POST /api/goals", Map.of("data", goal)).path("id").asString();
+        scene.api.call(200, chair, "POST /api" + path + "/annul", Map.of("grounds", MoneyScene.GROUNDS));
+
+        assertThat(scene.page("/goals")).contains(path);
+    }
+
+    @Test
+    void correctingOneFieldNeedsNoOtherField() {
+        String id = scene.organisation("ACADEMIA").path("id").asString();
+
+        scene.correct(200, "organisation", id, "kind", "MEDIA");
+
+        assertThat(scene.get("/api/actors/" + id).path("kind").asString()).isEqualTo("MEDIA");
+    }
+
+    private String refer(String need, String institution) {
+        Map<String, Object> data = Map.of("institution", institution, "referredOn", scene.today);
+        return scene.submit(201, "/api/needs/" + need + "/referrals", data).path("id").asString();
+    }
+
+    private void obtain(String referral, String institution, long amount) {
+        scene.submit(200, "/api/referrals/" + referral + "/edit",
+                Map.of("outcome", "OBTAINED", "amount", amount, "institution", institution, "referredOn", scene.today));
     }
 
     private String need(String what) {

@@ -2,6 +2,7 @@ package org.hito.dashboard.goal.web;
 
 import java.util.List;
 import java.util.UUID;
+import org.hito.annulment.Annulments;
 import org.hito.command.Commands;
 import org.hito.command.None;
 import org.hito.dashboard.goal.GoalProgress;
@@ -12,6 +13,7 @@ import org.hito.operation.goal.AddGoal;
 import org.hito.operation.goal.Goal;
 import org.hito.operation.goal.Goals;
 import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
@@ -32,19 +34,22 @@ class GoalPages {
     private final InitiativeFrames frames;
     private final TeamAccess team;
     private final Commands commands;
+    private final Annulments annulments;
 
-    GoalPages(Goals goals, GoalReport report, InitiativeFrames frames, TeamAccess team, Commands commands) {
+    GoalPages(Goals goals, GoalReport report, InitiativeFrames frames, TeamAccess team, Commands commands, Annulments annulments) {
         this.goals = goals;
         this.report = report;
         this.frames = frames;
         this.team = team;
         this.commands = commands;
+        this.annulments = annulments;
     }
 
     @GetMapping("/goals")
     String all(@RequestParam(required = false) @Nullable String after, Model model) {
         addProgress(report.page(after, INITIATIVES), after, model);
         model.addAttribute("retired", goals.all().stream().filter(Goal::retired).toList());
+        model.addAttribute("annulled", annulments.page(null, "goal", null, PageLimit.DEFAULT).items());
         model.addAttribute("mayAdd", commands.permits(AddGoal.class, None.NONE));
         return "goal/list";
     }

@@ -1,0 +1,51 @@
+package org.hito.annulment.web;
+
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.stream.Stream;
+import org.hito.annulment.AnyRecords;
+import org.hito.audit.record.PagePath;
+import org.hito.platform.NotFound;
+import org.hito.platform.PastMoment;
+import org.hito.platform.past.AnnulledRecords;
+import org.hito.platform.web.Paths;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.view.RedirectView;
+
+/** Sends an old link to the page of an annulled record on to its annulment, if the user may read that. Others still get 404. */
+@Component
+@Order(Ordered.HIGHEST_PRECEDENCE)
+class AnnulledRecordRedirect implements HandlerExceptionResolver {
+
+    private final AnyRecords records;
+    private final ObjectProvider<AnnulledRecords> annulled;
+
+    AnnulledRecordRedirect(AnyRecords records, ObjectProvider<AnnulledRecords> annulled) {
+        this.records = records;
+        this.annulled = annulled;
+    }
+
+    @Override
+    public @Nullable ModelAndView resolveException(
+            HttpServletRequest request, HttpServletResponse response, @Nullable Object handler, Exception error) {
+        if (!(error instanceof NotFound) || !request.getMethod().equals("GET") || PastMoment.read() != null) {
+            return null;
+        }
+        String page = Paths.asked(request);
+        return records.types().stream()
+                .flatMap(type -> Stream.ofNullable(type.pagePattern())
+                        .flatMap(pattern -> new PagePath(pattern).thing(page).stream())
+                        .filter(id -> annulled.stream().anyMatch(it -> it.isReadable(id)))
+                        .map(id -> "/records/" + type.type() + "/" + id))
+                .filter(path -> !path.equals(page))
+                .findFirst()
+                .map(path -> new ModelAndView(new RedirectView(path, true, true, false)))
+                .orElse(null);
+    }
+}
