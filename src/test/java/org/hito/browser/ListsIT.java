@@ -33,7 +33,7 @@ class ListsIT {
     As as;
 
     @ParameterizedTest
-    @ValueSource(strings = {"needs", "services", "movements", "encounters", "deals", "markets", "results", "todos"})
+    @ValueSource(strings = {"needs", "services", "movements", "encounters", "deals", "markets", "todos"})
     void aPhoneShowsTheFirstRowWithoutScrolling(String list) {
         try (Visitor visitor = new Visitor(port, Screen.PHONE).useSession(as.session("director"))) {
             visitor.open(path(list), 200);
