@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
@@ -49,8 +50,7 @@ record RegisterPages<T extends Record>(Register<T> register, String texts, Servi
                 .writable(writable)
                 .empty(texts + ".none")
                 .addTo(model);
-        model.addAttribute(
-                "lead", services.messages.getMessage(texts + ".lead", null, null, LocaleContextHolder.getLocale()));
+        model.addAttribute("lead", message(texts + ".lead").orElse(null));
         model.addAttribute(
                 "addLabel", register.addLabel().filter(it -> writable).orElse(null));
         addFrame(initiative, model);
@@ -70,7 +70,7 @@ record RegisterPages<T extends Record>(Register<T> register, String texts, Servi
             }
             if (value instanceof List<?> ids) {
                 attachments.add(new Attachments(
-                        label,
+                        message(label).isPresent() ? label : "record.files",
                         services.documents.views(
                                 initiative, ids.stream().map(String::valueOf).toList())));
             } else {
@@ -95,6 +95,10 @@ record RegisterPages<T extends Record>(Register<T> register, String texts, Servi
     private String text(RecordField field, Object value) {
         String currency = field.annotation(Listed.class).map(Listed::currency).orElse("");
         return currency.isEmpty() ? services.lists.text(value) : services.amounts.of((BigDecimal) value, currency);
+    }
+
+    private Optional<String> message(String key) {
+        return Optional.ofNullable(services.messages.getMessage(key, null, null, LocaleContextHolder.getLocale()));
     }
 
     private void addFrame(UUID initiative, Model model) {

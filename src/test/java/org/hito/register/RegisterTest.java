@@ -145,7 +145,7 @@ class RegisterTest {
 
         assertThat(scene.page("/letters/" + filed.path("id").asString()))
                 .contains("<h1>Aval</h1>", filed.path("number").asString(), "Enviada", "&lt;b&gt;Gobernación", "ningún archivo")
-                .doesNotContain("Anulada");
+                .doesNotContain("Anulada", "??");
         assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/letters/new")).contains(scene.today.toString());
     }
 
