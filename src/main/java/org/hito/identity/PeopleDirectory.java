@@ -15,12 +15,14 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.hito.platform.Cursor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.PastMoment;
 import org.hito.platform.SearchWords;
+import org.hito.platform.list.ListSource;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -33,7 +35,7 @@ public class PeopleDirectory {
 
     private static final String COLUMNS =
             """
-            SELECT p.id, p.username, p.display_name, p.email, a.enabled, p.demo, p.service, p.created_at, a.organisation, lower(p.display_name) AS sort_key,
+            SELECT p.id, p.username, p.display_name, p.email, a.enabled, p.demo, p.service, p.created_at, a.organisation,
               a.has_password, a.elsewhere AS has_account_elsewhere,
               ARRAY(SELECT r.role FROM person_role r WHERE r.person = p.id ORDER BY r.role) AS roles
             FROM person p JOIN person_access a ON a.person = p.id
@@ -126,35 +128,36 @@ public class PeopleDirectory {
         }
     }
 
-    /** @param sortKey as the database lowers a name, which is not always as Java does */
-    private record Row(Listed person, String sortKey) {}
+    public record WithSeats(Listed person, List<SeatsOfPerson.HeldSeat> seats) {}
 
     /** Of a day of the past nothing is known of sessions and tokens; signing in stands in the history. */
     public record Detail(Listed person, List<SeatsOfPerson.HeldSeat> seats, int sessions, List<Tokens.Listed> tokens) {}
 
     /** @param text part of a name, username or e-mail, or null */
     public PageOf<Listed> page(@Nullable String text, @Nullable Role role, @Nullable String after, int limit) {
+        return source(text, role).page(after, limit).with(this::named);
+    }
+
+    /** The same people for the list page. */
+    public ListSource<WithSeats> withSeats(@Nullable String text, @Nullable Role role) {
+        return source(text, role).with(rows -> {
+            Map<UUID, List<SeatsOfPerson.HeldSeat>> held = new HashMap<>();
+            List<UUID> ids = rows.stream().map(Listed::id).toList();
+            seats.forEach(it -> held.putAll(it.seatsThen(ids)));
+            return named(rows).stream()
+                    .map(it -> new WithSeats(it, held.getOrDefault(it.id(), List.of())))
+                    .toList();
+        });
+    }
+
+    private SqlSource<Listed> source(@Nullable String text, @Nullable Role role) {
         requireReader();
-        Cursor cursor = Cursor.parse(after, 2);
-        List<Row> rows = jdbc.sql(
-                        COLUMNS + " WHERE NOT p.service AND "
-                                + SEARCHED
-                                + """
-                         LIKE ALL (:words)
-                          AND (:role::text IS NULL OR EXISTS (SELECT 1 FROM person_role r WHERE r.person = p.id AND r.role = :role))
-                          AND (:name::text IS NULL OR (lower(p.display_name), p.id) > (:name, :id::uuid))
-                        ORDER BY lower(p.display_name), p.id LIMIT :limit
-                        """)
+        String select = COLUMNS + " WHERE NOT p.service AND " + SEARCHED + " LIKE ALL (:words)"
+                + (role == null ? "" : " AND p.id IN (SELECT person FROM person_role WHERE role = :role)");
+        return SqlSource.of(jdbc, select, PeopleDirectory::listed)
                 .param("words", SearchWords.all(text == null ? "" : text))
                 .param("role", role == null ? null : role.name())
-                .param("name", cursor == null ? null : cursor.part(0))
-                .param("id", cursor == null ? null : cursor.id(1))
-                .param("limit", limit + 1)
-                .query((row, n) -> new Row(listed(row, n), row.getString("sort_key")))
-                .list();
-        return PageOf.cut(rows, limit, it -> Cursor.of(it.sortKey, it.person.id))
-                .map(Row::person)
-                .with(this::named);
+                .ascending(SortKey.text("display_name"));
     }
 
     /** The people and service accounts whose name, user name or email address contains the text. */
@@ -230,15 +233,6 @@ public class PeopleDirectory {
 
     private List<SeatsOfPerson.HeldSeat> seatsOf(UUID person) {
         return seats.stream().flatMap(it -> it.seatsThen(person).stream()).toList();
-    }
-
-    /** Whoever holds none is left out. */
-    public Map<UUID, List<SeatsOfPerson.HeldSeat>> seatsOf(List<Listed> people) {
-        requireReader();
-        Map<UUID, List<SeatsOfPerson.HeldSeat>> held = new HashMap<>();
-        seats.forEach(
-                it -> held.putAll(it.seatsThen(people.stream().map(Listed::id).toList())));
-        return held;
     }
 
     /** Only administrators and auditors read about other accounts. */

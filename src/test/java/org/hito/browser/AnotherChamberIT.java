@@ -132,7 +132,7 @@ class AnotherChamberIT {
     private void createTheCouncils() {
         for (String name : List.of(TRIAL_COUNCIL, "Consejo Pormotor")) {
             marta.open("/bodies")
-                    .send(marta.formTo("/bodies")
+                    .send(marta.formTo("/bodies", "Crear el consejo")
                             .fill("name", name)
                             .fill("kind", "PROMOTER_COUNCIL")
                             .fill("pack", "simple"));

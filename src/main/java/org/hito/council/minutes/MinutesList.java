@@ -4,13 +4,16 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.hito.audit.record.SearchScope;
 import org.hito.council.session.MinutesOfSession;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
-import org.hito.platform.Cursor;
 import org.hito.platform.PageOf;
+import org.hito.platform.list.ListSource;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -49,26 +52,25 @@ public class MinutesList implements MinutesOfSession {
 
     /** The newest first. */
     public PageOf<Minutes> page(Filter filter, @Nullable String after, int limit) {
-        Cursor cursor = Cursor.parse(after, 2);
-        var query = bind(jdbc.sql("SELECT id, drafted_at FROM council_minutes m WHERE " + READABLE
-                        + (filter.body() == null ? "" : " AND body = :body")
-                        + (filter.session() == null ? "" : " AND session = :session")
-                        + (filter.status() == null ? "" : " AND status = :status")
-                        + (cursor == null ? "" : " AND (drafted_at, id) < (:at, :id)")
-                        + " ORDER BY drafted_at DESC, id DESC LIMIT :rows"))
-                .param("rows", limit + 1);
-        query = filter.body() == null ? query : query.param("body", filter.body());
-        query = filter.session() == null ? query : query.param("session", filter.session());
-        query = filter.status() == null
-                ? query
-                : query.param("status", filter.status().name());
-        if (cursor != null) {
-            query = query.param("at", java.sql.Timestamp.from(cursor.instant(0)))
-                    .param("id", cursor.id(1));
-        }
-        List<UUID> ids =
-                query.query((row, n) -> row.getObject("id", UUID.class)).list();
-        return PageOf.cut(table.all(ids), limit, it -> Cursor.of(it.draftedAt(), it.id()));
+        return ids(filter).page(after, limit).with(table::all);
+    }
+
+    /** The same minutes for the list page, converted a page at a time. */
+    public <T> ListSource<T> source(Filter filter, Function<List<Minutes>, List<T>> conversion) {
+        return ids(filter).with(ids -> conversion.apply(table.all(ids)));
+    }
+
+    private SqlSource<UUID> ids(Filter filter) {
+        String select = "SELECT id, body, number, about, status, drafted_at FROM council_minutes m WHERE " + READABLE
+                + (filter.body() == null ? "" : " AND body = :body")
+                + (filter.session() == null ? "" : " AND session = :session")
+                + (filter.status() == null ? "" : " AND status = :status");
+        return SqlSource.of(jdbc, select, (row, n) -> row.getObject("id", UUID.class))
+                .bind(this::bind)
+                .param("body", filter.body())
+                .param("session", filter.session())
+                .param("status", filter.status() == null ? null : filter.status().name())
+                .descending(SortKey.time("drafted_at"));
     }
 
     JdbcClient.StatementSpec bind(JdbcClient.StatementSpec statement) {

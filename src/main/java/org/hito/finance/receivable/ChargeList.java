@@ -10,12 +10,12 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.finance.receivable.ServiceIncome.Earned;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.platform.list.SqlSource;
 import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -97,13 +97,17 @@ public class ChargeList implements ServiceIncome, SubjectLoader<Charge> {
 
     /** What is to be paid first comes first, so that what is overdue longest leads. */
     public PageOf<Charge> page(Filter filter, @Nullable String after, int limit) {
-        List<Charge> rows = table.page(seen(filter), Cursor.parse(after, 2), limit + 1);
-        return PageOf.cut(rows, limit, it -> Cursor.of(it.payBy(), it.id()));
+        return source(filter).page(after, limit);
+    }
+
+    /** The same charges for the list page. */
+    public SqlSource<Charge> source(Filter filter) {
+        return table.source(seen(filter));
     }
 
     /** All that is open in an initiative, for what happens to it whoever may see it. */
     List<Charge> open(UUID initiative) {
-        return table.page(new ChargeTable.Filter(initiative, false, null, OPEN), null, PageLimit.MAX);
+        return table.source(new ChargeTable.Filter(initiative, false, null, OPEN)).page(null, PageLimit.MAX).items();
     }
 
     /** What they come to, by currency. */

@@ -10,9 +10,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.Cursor;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -37,13 +38,13 @@ class ChargeTable {
                     .formatted(STATUS);
 
     /**
-     * The same columns as far as filters and sums need them: nobody's name is read. How many are in which status the database can only guess;
+     * The same columns without the names of the firm and the initiative. How many are in which status the database can only guess;
      * {@code OFFSET} has all of them joined at once before it is asked.
      */
     private static final String BRIEF =
             """
             (SELECT c.*, %s AS status
-             FROM (SELECT d.id, d.amount, d.currency, d.pay_by, d.written_off, coalesce(p.paid, 0) AS paid FROM finance_charge d
+             FROM (SELECT d.*, coalesce(p.paid, 0) AS paid FROM finance_charge d
                LEFT JOIN (SELECT delivery, sum(amount) AS paid FROM finance_payment GROUP BY delivery) p ON p.delivery = d.id
                WHERE true%s OFFSET 0) c) charge
             """;
@@ -107,16 +108,19 @@ class ChargeTable {
         return find(delivery);
     }
 
-    /** Those that are to be paid first come first, a page and one row more. */
-    List<Charge> page(Filter filter, @Nullable Cursor after, int rows) {
-        var query = filtered(
-                        "SELECT * FROM " + CHARGES + " WHERE id IN (SELECT id FROM " + brief(filter)
-                                + (after == null ? "" : " AND (pay_by, id) > (:payBy, :id)")
-                                + " ORDER BY pay_by, id LIMIT :rows) ORDER BY pay_by, id",
-                        filter)
-                .param("rows", rows);
-        query = after == null ? query : query.param("payBy", after.day(0)).param("id", after.id(1));
-        return query.query(ROW).list();
+    /** The earliest due date comes first. Names are looked up only for the rows of a page. */
+    SqlSource<Charge> source(Filter filter) {
+        String select =
+                """
+                SELECT charge.*, (SELECT name FROM initiative_view i WHERE i.id = charge.initiative) AS initiative_name,
+                  (SELECT name FROM organisation_view o WHERE o.id = charge.organisation) AS firm
+                FROM %s
+                """
+                        .formatted(brief(filter));
+        return SqlSource.of(jdbc, select, ROW)
+                .bind(it -> bind(it.param("today", calendar.today()), filter))
+                .alwaysExact()
+                .ascending(SortKey.date("pay_by"));
     }
 
     /** What they come to, by currency. */
@@ -144,7 +148,11 @@ class ChargeTable {
     }
 
     private JdbcClient.StatementSpec filtered(String sql, Filter filter) {
-        return (filter.seen() ? access.bindAtWork(asked(sql)) : asked(sql))
+        return bind(asked(sql), filter);
+    }
+
+    private JdbcClient.StatementSpec bind(JdbcClient.StatementSpec statement, Filter filter) {
+        return (filter.seen() ? access.bindAtWork(statement) : statement)
                 .param("initiative", filter.initiative())
                 .param("firm", filter.firm())
                 .param("statuses", names(filter.statuses().stream()));

@@ -3,14 +3,13 @@ package org.hito.identity.invitation;
 import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.identity.PeopleRegister;
 import org.hito.identity.SecretToken;
-import org.hito.platform.Cursor;
 import org.hito.platform.Rows;
-import org.jspecify.annotations.Nullable;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
 import org.springframework.context.event.EventListener;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -23,7 +22,7 @@ class InvitationTable {
 
     private static final String SELECT =
             """
-            SELECT i.person, p.username, p.display_name, p.email,
+            SELECT i.person AS id, i.person, p.username, p.display_name, p.email,
               ARRAY(SELECT r.role FROM person_role r WHERE r.person = p.id ORDER BY r.role) AS roles,
               CASE WHEN i.taken_up_at IS NOT NULL OR p.password_hash IS NOT NULL THEN 'TAKEN_UP'
                 WHEN i.withdrawn_at IS NOT NULL OR NOT p.enabled THEN 'WITHDRAWN'
@@ -80,16 +79,11 @@ class InvitationTable {
     }
 
     /** Newest first. */
-    List<Invitation> page(@Nullable Cursor after, int rows) {
-        return jdbc.sql(SELECT
-                        + (after == null ? "" : "WHERE (i.made_at, i.person) < (:at, :id) ")
-                        + "ORDER BY i.made_at DESC, i.person DESC LIMIT :rows")
+    SqlSource<Invitation> source() {
+        return SqlSource.of(jdbc, SELECT, ROW)
+                .countedBy("SELECT person AS id, made_at FROM invitation")
                 .param("now", now())
-                .param("at", after == null ? null : Timestamp.from(after.instant(0)))
-                .param("id", after == null ? null : after.id(1))
-                .param("rows", rows)
-                .query(ROW)
-                .list();
+                .descending(SortKey.time("made_at"));
     }
 
     /** Whether it was this call that ended it: of two that come at once, one does. */

@@ -19,11 +19,13 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsToFill;
 import org.hito.identity.SecretToken;
-import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.Secret;
 import org.hito.platform.StateMoved;
+import org.hito.platform.list.ListSource;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
@@ -93,13 +95,19 @@ public class PersonInvitations {
 
     /** Newest first. */
     public PageOf<Invitation> page(@Nullable String after, int limit) {
+        return readable().page(after, limit).with(this::withDelivery);
+    }
+
+    /** The same invitations for the list page. */
+    public ListSource<Invitation> source() {
+        return readable().with(this::withDelivery);
+    }
+
+    private SqlSource<Invitation> readable() {
         if (!people.current().has(Role.AUDITOR)) {
             people.require(Role.ADMINISTRATOR);
         }
-        return PageOf.cut(
-                withDelivery(table.page(Cursor.parse(after, 2), limit + 1)),
-                limit,
-                it -> Cursor.of(it.madeAt(), it.person()));
+        return table.source();
     }
 
     /** The invitation of a person who has not accepted it yet, for administrators. */

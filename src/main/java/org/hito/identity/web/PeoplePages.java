@@ -13,12 +13,15 @@ import org.hito.identity.MakePasswordLink;
 import org.hito.identity.OtherWaysIn;
 import org.hito.identity.People;
 import org.hito.identity.PeopleDirectory;
+import org.hito.identity.PeopleDirectory.WithSeats;
 import org.hito.identity.PeopleRegister.NewPerson;
 import org.hito.identity.Role;
 import org.hito.identity.SetPersonPassword;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
 import org.hito.platform.Secret;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.PageFilter;
+import org.hito.platform.list.RecordList;
 import org.hito.platform.past.TodayOnly;
 import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
@@ -43,12 +46,14 @@ class PeoplePages {
     private final People people;
     private final OtherWaysIn others;
     private final Commands commands;
+    private final Lists lists;
 
-    PeoplePages(PeopleDirectory directory, People people, OtherWaysIn others, Commands commands) {
+    PeoplePages(PeopleDirectory directory, People people, OtherWaysIn others, Commands commands, Lists lists) {
         this.directory = directory;
         this.people = people;
         this.others = others;
         this.commands = commands;
+        this.lists = lists;
     }
 
     @ModelAttribute("allRoles")
@@ -63,26 +68,27 @@ class PeoplePages {
     }
 
     @GetMapping
-    String list(
-            @RequestParam(defaultValue = "") String q,
-            @RequestParam @Nullable Role role,
-            @RequestParam @Nullable String after,
-            Model model) {
-        PageOf<PeopleDirectory.Listed> page = directory.page(q, role, after, PageLimit.DEFAULT);
-        model.addAttribute("page", page);
-        model.addAttribute("seats", directory.seatsOf(page.items()));
+    String list(@RequestParam(defaultValue = "") String q, @RequestParam @Nullable Role role, Model model) {
+        RecordList<WithSeats> list = lists.of("people", directory.withSeats(q, role));
+        Column<WithSeats> name = list.text("name", it -> it.person().displayName())
+                .sql("display_name")
+                .link(it -> "/people/" + it.person().id());
+        list.text("username", it -> it.person().username()).sql("username").below(name);
+        list.text("email", it -> it.person().email()).sql("email").below(name);
+        Column<WithSeats> roles = list.text("roles", it -> it.person().roles());
+        list.text("firm", it -> it.person().firm(), it -> it.name()).below(roles);
+        list.flag("active", it -> it.person().enabled()).sql("enabled").filter().exportOnly();
+        list.text("seats", it -> null)
+                .heading("identity.person.seats")
+                .drawnBy("identity/people :: seats")
+                .pageOnly();
+        list.text("access", it -> ListExport.text("identity.access." + it.person().access()))
+                .heading("identity.person.access")
+                .pageOnly();
+        list.filter(PageFilter.search("q", "identity.people.search"))
+                .filter(PageFilter.select("role", "identity.field.role", Role.values(), "Role"))
+                .addTo(model);
         model.addAttribute("others", others.offered(OwnPath.HOME));
-        model.addAttribute("q", q);
-        model.addAttribute("role", role);
-        // the search asks for the day, the foot of the page need not
-        model.addAttribute("dated", true);
-        ListExport.offer(model, "people", next -> directory.page(q, role, next, PageLimit.MAX))
-                .column("name", it -> it.displayName())
-                .column("username", it -> it.username())
-                .column("email", it -> it.email())
-                .column("roles", it -> it.roles())
-                .column("firm", it -> it.firm(), it -> it.name())
-                .column("active", it -> it.enabled());
         return "identity/people";
     }
 

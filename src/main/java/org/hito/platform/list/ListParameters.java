@@ -23,10 +23,12 @@ final class ListParameters {
 
     private final HttpServletRequest request;
     private final String prefix;
+    private final Map<String, String> presets;
 
-    ListParameters(HttpServletRequest request, String prefix) {
+    ListParameters(HttpServletRequest request, String prefix, Map<String, String> presets) {
         this.request = request;
         this.prefix = prefix;
+        this.presets = presets;
     }
 
     /** The name in the URL of one of the list's own parameters. */
@@ -34,9 +36,9 @@ final class ListParameters {
         return prefix + parameter;
     }
 
-    /** An empty string if the parameter is absent. A form that was posted to this page is no filter. */
+    /** The preset or an empty string if the parameter is absent. A form that was posted is no filter. */
     String value(String name) {
-        String value = inQuery().contains(name) ? request.getParameter(name) : null;
+        String value = inQuery().contains(name) ? request.getParameter(name) : presets.get(name);
         return value == null ? "" : value.strip();
     }
 
@@ -48,10 +50,11 @@ final class ListParameters {
         return Paths.asked(request);
     }
 
-    /** The current URL without these parameters. */
+    /** The current URL without these parameters. One that has a preset stays, with an empty value. */
     String without(Collection<String> names) {
         UriComponentsBuilder url = url();
         names.forEach(url::replaceQueryParam);
+        names.stream().filter(presets::containsKey).forEach(it -> url.queryParam(it, ""));
         return url.build().toUriString();
     }
 

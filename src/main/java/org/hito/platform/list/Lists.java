@@ -63,7 +63,7 @@ public class Lists {
     }
 
     <T> ListView<T> read(RecordList<T> list, Model model) {
-        ListParameters url = new ListParameters(request, list.prefix);
+        ListParameters url = new ListParameters(request, list.prefix, list.presets);
         ListFilters<T> filters = new ListFilters<>(list, url, format);
         ListQuery<T> query = filters.query(community.zone());
         if (list.exported) {

@@ -4,7 +4,9 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
@@ -25,6 +27,7 @@ public final class RecordList<T> {
     final List<Column<T>> columns = new ArrayList<>();
     final List<PageFilter> pageFilters = new ArrayList<>();
     final List<BulkAction> actions = new ArrayList<>();
+    final Map<String, String> presets = new HashMap<>();
     private final Lists lists;
 
     String prefix = "";
@@ -118,6 +121,12 @@ public final class RecordList<T> {
     /** Shows a filter that the handler has already applied to the source. */
     public RecordList<T> filter(PageFilter filter) {
         pageFilters.add(filter);
+        return this;
+    }
+
+    /** The value of a filter whose parameter is absent from the URL. An empty parameter clears the filter. */
+    public RecordList<T> preset(String parameter, String value) {
+        presets.put(parameter, value);
         return this;
     }
 

@@ -105,7 +105,12 @@ class ChargeTest {
         send(409, payments(charge), payment("1", receipt));
         assertThat(listed("&status=OVERDUE")).isEmpty();
         assertThat(listed("&status=PAID")).containsExactly(charge);
-        assertThat(page("/charges")).doesNotContain(charge);
+        assertThat(page("/charges"))
+                .as("the preset filter is shown, and can be cleared")
+                .contains("value=\"OVERDUE\" selected", "href=\"/charges?status=\"")
+                .doesNotContain(charge);
+        assertThat(page("/charges?status=PAID&sort=-balance&initiative=" + stage.initiative()))
+                .contains(charge);
         assertThat(page("/charges?status=")).contains(charge);
         assertThat(scene.trail(stage)).contains("actor.service-paid");
     }

@@ -185,6 +185,30 @@ class InvitationListTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"name", "email", "status", "date"})
+    void invitationsAreSearchedFilteredAndSorted(String column) throws Exception {
+        String name = "Zoila " + UUID.randomUUID();
+        String list = brought("Nombre\n" + name).andReturn().getResponse().getHeader("Location");
+        mvc.perform(post(list + "/send").with(as.person("admin"))).andExpect(status().isCreated());
+
+        assertThat(invitations(name, "WAITING", column)).contains("1 registro", "/withdraw");
+        assertThat(invitations(name, "EXPIRED", column)).doesNotContain("/withdraw");
+    }
+
+    private String invitations(String words, String state, String order) throws Exception {
+        return mvc.perform(get("/invitations")
+                        .queryParam("q", words)
+                        .queryParam("status", state)
+                        .queryParam("sort", order)
+                        .header("Accept-Language", "es")
+                        .with(as.visitor("admin")))
+                .andExpect(status().isOk())
+                .andReturn()
+                .getResponse()
+                .getContentAsString();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"/invitations", "/people"})
     void anExportWithAClosedAccountInvitesNobodyAgain(String page, @Autowired JdbcTemplate jdbc) throws Exception {
         String name = "Zoila " + UUID.randomUUID();

@@ -9,20 +9,23 @@ import org.hito.council.minutes.MinutesExtracts;
 import org.hito.council.minutes.MinutesFile;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesPaper;
+import org.hito.council.minutes.MinutesStatus;
 import org.hito.council.minutes.SentSignature;
 import org.hito.council.minutes.SignMinutes;
 import org.hito.council.minutes.WrittenVotes;
+import org.hito.council.minutes.web.MinutesView.LineView;
 import org.hito.form.FormInvalid;
 import org.hito.identity.DemoProfile;
 import org.hito.identity.FieldsRefused;
 import org.hito.identity.FreshPassword;
 import org.hito.identity.IdentityChecks;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
 import org.hito.platform.Secret;
 import org.hito.platform.StateMoved;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.PageFilter;
+import org.hito.platform.list.RecordList;
 import org.hito.platform.past.TodayOnly;
-import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.ResponseEntity;
@@ -40,8 +43,6 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping("/minutes")
 class MinutesPages {
 
-    private static final int ROWS = 30;
-
     private final MinutesList list;
     private final MinutesViews views;
     private final MinutesPaper paper;
@@ -52,6 +53,7 @@ class MinutesPages {
     private final DraftDesk draft;
     private final IdentityChecks checks;
     private final FreshPassword freshPassword;
+    private final Lists lists;
 
     MinutesPages(
             MinutesList list,
@@ -63,7 +65,7 @@ class MinutesPages {
             DraftDesk draft,
             Commands commands,
             IdentityChecks checks,
-            FreshPassword freshPassword) {
+            FreshPassword freshPassword, Lists lists) {
         this.list = list;
         this.views = views;
         this.paper = paper;
@@ -74,24 +76,31 @@ class MinutesPages {
         this.commands = commands;
         this.checks = checks;
         this.freshPassword = freshPassword;
+        this.lists = lists;
     }
 
     @GetMapping
-    String list(
-            @RequestParam(required = false) @Nullable String body,
-            @RequestParam(required = false) @Nullable String after,
-            Model model) {
+    String list(@RequestParam(required = false) @Nullable String body, Model model) {
         UUID id = body == null || body.isEmpty() ? null : Ids.of(body);
         MinutesList.Filter filter = new MinutesList.Filter(id, null, null);
-        model.addAttribute("rows", list.page(filter, after, ROWS).with(views::lines));
         model.addAttribute("votes", votes.waiting().stream().map(views::vote).toList());
-        ListExport.offer(model, "minutes", next -> list.page(filter, next, PageLimit.MAX)
-                        .with(views::lines))
-                .column("council", it -> it.body().name())
-                .column("number", it -> it.number())
-                .column("title", it -> it.title())
-                .column("date", it -> it.about())
-                .column("status", it -> it.status());
+        RecordList<LineView> rows = lists.of("minutes", list.source(filter, views::lines));
+        rows.text("council", it -> it.body().name())
+                .sql("(SELECT name FROM council_body b WHERE b.id = r.body)")
+                .searched();
+        rows.number("number", LineView::number).sql("number").searched();
+        rows.text("title", LineView::title)
+                .title()
+                .link(it -> "/minutes/" + it.id())
+                .drawnBy("council/minutes-list :: origin");
+        rows.time("date", it -> it.about().toInstant()).sql("about").filter();
+        rows.label("status", MinutesStatus.class, LineView::status)
+                .sql("status")
+                .filter()
+                .drawnBy("council/minutes :: progress");
+        rows.filter(PageFilter.hidden("body"))
+                .empty("file-text", "councils.minutes.none", "councils.minutes.readers")
+                .addTo(model);
         return "council/minutes-list";
     }
 

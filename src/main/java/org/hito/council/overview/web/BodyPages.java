@@ -40,7 +40,8 @@ import org.hito.initiative.InitiativeChoices;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.PastMoment;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -78,6 +79,7 @@ class BodyPages {
     private final SessionSchedule schedule;
     private final Recommendations recommendations;
     private final InitiativesOfBody served;
+    private final Lists lists;
 
     BodyPages(
             Bodies bodies,
@@ -98,7 +100,7 @@ class BodyPages {
             CommunityCalendar calendar,
             SessionSchedule schedule,
             Recommendations recommendations,
-            InitiativesOfBody served) {
+            InitiativesOfBody served, Lists lists) {
         this.bodies = bodies;
         this.views = views;
         this.rounds = rounds;
@@ -118,21 +120,26 @@ class BodyPages {
         this.schedule = schedule;
         this.recommendations = recommendations;
         this.served = served;
+        this.lists = lists;
     }
 
     /** @param called words by which the initiative of a new body is looked for, where there are many */
     @GetMapping("/bodies")
     String list(@RequestParam(required = false) @Nullable String called, Model model) {
-        List<BodyView> all = bodies.all().stream().map(views::of).toList();
-        model.addAttribute("bodies", all);
+        RecordList<BodyView> list =
+                lists.of("councils", bodies.all().stream().map(views::of).toList());
+        list.text("name", BodyView::name)
+                .searched()
+                .link(it -> "/bodies/" + it.id())
+                .drawnBy("council/bodies :: notes");
+        list.label("kind", BodyKind.class, BodyView::kind).filter();
+        list.number("seats", it -> it.seats().size()).drawnBy("council/bodies :: seats");
+        list.empty("users-group", "council.bodies.empty", "council.bodies.empty.text")
+                .addTo(model);
         model.addAttribute("kinds", BodyKind.values());
         model.addAttribute("packs", views.packs());
         model.addAttribute("keeper", keeper());
         model.addAttribute("initiatives", keeper() ? choices.of("true", query -> query, null, called) : null);
-        ListExport.offer(model, "councils", all)
-                .column("name", it -> it.name())
-                .column("kind", it -> it.kind())
-                .column("seats", it -> it.seats().size());
         return "council/bodies";
     }
 

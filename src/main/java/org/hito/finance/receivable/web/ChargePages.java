@@ -16,11 +16,11 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.SettledThings;
 import org.hito.initiative.TeamAccess;
-import org.hito.platform.Constants;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
-import org.hito.platform.PageOf;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.ListView;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -41,6 +41,7 @@ class ChargePages {
     private final SettledThings settled;
     private final InitiativeFrames frames;
     private final TeamAccess team;
+    private final Lists lists;
 
     ChargePages(
             ChargeList charges,
@@ -49,7 +50,7 @@ class ChargePages {
             Documents documents,
             SettledThings settled,
             InitiativeFrames frames,
-            TeamAccess team) {
+            TeamAccess team, Lists lists) {
         this.charges = charges;
         this.views = views;
         this.access = access;
@@ -57,41 +58,50 @@ class ChargePages {
         this.settled = settled;
         this.frames = frames;
         this.team = team;
+        this.lists = lists;
     }
 
-    /** @param status empty for all; whoever asks for none gets what is overdue */
     @GetMapping
-    String list(
-            @RequestParam(required = false) @Nullable String initiative,
-            @RequestParam(required = false) @Nullable String status,
-            @RequestParam(required = false) @Nullable String after,
-            Model model) {
+    String list(@RequestParam(required = false) @Nullable String initiative, Model model) {
         UUID of = Optional.ofNullable(initiative)
                 .filter(it -> !it.isEmpty())
                 .map(Ids::ofInitiative)
                 .orElse(null);
-        ChargeStatus now = status == null ? ChargeStatus.OVERDUE : Constants.ifNamed(ChargeStatus.values(), status);
-        ChargeList.Filter filter = new ChargeList.Filter(of, null, now == null ? Set.of() : Set.of(now));
+        ChargeList.Filter filter = new ChargeList.Filter(of, null, Set.of());
         Initiative selected = of == null ? null : access.atWork(of);
         model.addAttribute("of", selected);
         model.addAttribute("initiative", selected == null ? null : frames.of(selected));
-        PageOf<Charge> page = charges.page(filter, after, PageLimit.DEFAULT);
+        RecordList<Charge> list = lists.of("charges", charges.source(filter));
+        columns(list);
+        ListView<Charge> page = list.preset("status", ChargeStatus.OVERDUE.name())
+                .empty("coins", "charge.empty.title", "charge.empty.text")
+                .addTo(model);
         settled.readAhead(page.items().stream().map(Charge::initiative).toList());
-        model.addAttribute("page", page);
-        model.addAttribute("sums", charges.sums(new ChargeList.Filter(of, null, Set.of())));
-        model.addAttribute("status", now);
-        model.addAttribute("statuses", ChargeStatus.values());
-        ListExport.offer(model, "charges", next -> charges.page(filter, next, PageLimit.MAX))
-                .column("firm", it -> it.firm())
-                .column("service", it -> it.serviceName())
-                .column("initiative", it -> it.initiativeName())
-                .column("date", it -> it.day())
-                .column("amount", it -> it.amount())
-                .column("paid", it -> it.paid())
-                .column("currency", it -> it.currency())
-                .column("due", it -> it.payBy())
-                .column("status", it -> it.status());
+        model.addAttribute("sums", charges.sums(filter));
         return "actor/charges";
+    }
+
+    private static void columns(RecordList<Charge> list) {
+        Column<Charge> firm =
+                list.text("firm", Charge::firm).sql("firm").searched().link(it -> "/charges/" + it.id());
+        list.text("service", Charge::serviceName).sql("service_name").searched().below(firm);
+        list.text("initiative", Charge::initiativeName)
+                .sql("initiative_name")
+                .searched()
+                .below(firm);
+        list.date("date", Charge::day).sql("day").filter();
+        list.money("amount", Charge::amount, Charge::currency).sql("amount").total("currency");
+        list.money("paid", Charge::paid, Charge::currency).sql("paid").total("currency");
+        list.money("balance", Charge::left, Charge::currency)
+                .heading("charge.left")
+                .sql("amount - paid")
+                .pageOnly();
+        list.text("currency", Charge::currency).exportOnly();
+        list.date("due", Charge::payBy).sql("pay_by");
+        list.label("status", ChargeStatus.class, Charge::status)
+                .sql("status")
+                .filter()
+                .drawnBy("actor/charges :: progress");
     }
 
     @GetMapping("/{id}")

@@ -10,6 +10,7 @@ import org.hito.identity.FieldsRefused;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.identity.Role;
+import org.hito.identity.invitation.Invitation;
 import org.hito.identity.invitation.InvitePerson;
 import org.hito.identity.invitation.Namesakes;
 import org.hito.identity.invitation.PersonInvitations;
@@ -17,9 +18,10 @@ import org.hito.identity.invitation.PersonInvitations.NewInvitation;
 import org.hito.identity.invitation.PersonInvitations.Sent;
 import org.hito.identity.invitation.RenewPersonInvitation;
 import org.hito.identity.web.Refused;
-import org.hito.platform.PageLimit;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
 import org.hito.platform.past.TodayOnly;
-import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
@@ -40,18 +42,21 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 @RequestMapping("/invitations")
 class InvitationPages {
 
+    private static final String PAGE = "identity/invitations";
     private static final String LIST = "redirect:/invitations";
 
     private final PersonInvitations invitations;
     private final Namesakes namesakes;
     private final People people;
     private final Commands commands;
+    private final Lists lists;
 
-    InvitationPages(PersonInvitations invitations, Namesakes namesakes, People people, Commands commands) {
+    InvitationPages(PersonInvitations invitations, Namesakes namesakes, People people, Commands commands, Lists lists) {
         this.invitations = invitations;
         this.namesakes = namesakes;
         this.people = people;
         this.commands = commands;
+        this.lists = lists;
     }
 
     @ModelAttribute("allRoles")
@@ -70,19 +75,30 @@ class InvitationPages {
     }
 
     @GetMapping
-    ModelAndView list(@RequestParam @Nullable String after, Model model) {
-        ListExport.offer(model, "invitations", next -> invitations.page(next, PageLimit.MAX))
-                .column("name", it -> it.displayName())
-                .column("email", it -> it.email())
-                .column("roles", it -> it.roles())
-                .column("status", it -> it.state())
-                .column("date", it -> it.madeAt())
-                .column("until", it -> it.expiresAt());
-        return page(after);
+    String list(Model model) {
+        list().addTo(model);
+        return PAGE;
     }
 
-    private ModelAndView page(@Nullable String after) {
-        return new ModelAndView("identity/invitations", "page", invitations.page(after, PageLimit.DEFAULT));
+    private RecordList<Invitation> list() {
+        RecordList<Invitation> list = lists.of("invitations", invitations.source());
+        Column<Invitation> name = list.text("name", Invitation::displayName)
+                .sql("display_name")
+                .searched()
+                .link(it -> "/people/" + it.person())
+                .note(Invitation::username);
+        list.text("email", Invitation::email).sql("email").searched().below(name);
+        list.text("roles", Invitation::roles);
+        list.status("status", Invitation.State.class, Invitation::state)
+                .sql("state")
+                .filter()
+                .drawnBy("identity/invitations :: state");
+        list.time("date", Invitation::madeAt).sql("made_at");
+        list.time("until", Invitation::expiresAt).exportOnly();
+        if (mayChange()) {
+            list.buttons("identity/invitations :: buttons");
+        }
+        return list.empty("mail", "identity.invitations.none", "identity.invitations.none.text");
     }
 
     @GetMapping("/new")
@@ -100,6 +116,7 @@ class InvitationPages {
             @RequestParam @Nullable UUID seat,
             @RequestParam(defaultValue = "es") String language,
             @RequestParam(defaultValue = "false") boolean another,
+            Model model,
             RedirectAttributes redirect) {
         NewInvitation entered = new NewInvitation(displayName, email, roles, seat, language);
         PersonView namesake = another || !email.isBlank() || !mayChange()
@@ -112,7 +129,7 @@ class InvitationPages {
         }
         try {
             var input = new InvitePerson.InvitedPerson(displayName, email, roles, seat, language);
-            return told(commands.run(InvitePerson.class, Target.NONE, input), redirect);
+            return told(commands.run(InvitePerson.class, Target.NONE, input), model, redirect);
         } catch (FieldsRefused refused) {
             return form(Refused.page("identity/invitation-new", refused), entered);
         }
@@ -126,20 +143,22 @@ class InvitationPages {
 
     @PostMapping("/{id}/again")
     ModelAndView again(
-            @PathVariable UUID id, @RequestParam(defaultValue = "false") boolean byHand, RedirectAttributes redirect) {
+            @PathVariable UUID id, @RequestParam(defaultValue = "false") boolean byHand, Model model, RedirectAttributes redirect) {
         return told(
                 commands.run(RenewPersonInvitation.class, Target.of(id), new RenewPersonInvitation.AnotherLink(byHand)),
+                model,
                 redirect);
     }
 
     /** A link is shown by this answer and not by a redirect: what passes through a redirect is kept in the session. */
-    private ModelAndView told(Sent sent, RedirectAttributes redirect) {
+    private ModelAndView told(Sent sent, Model model, RedirectAttributes redirect) {
         if (sent.path() == null) {
             redirect.addFlashAttribute("notice", "identity.invitation.sent");
             return new ModelAndView(LIST);
         }
         String here = ServletUriComponentsBuilder.fromCurrentContextPath().toUriString();
-        return page(null)
+        list().withoutExport().addTo(model);
+        return new ModelAndView(PAGE)
                 .addObject("link", here + sent.path())
                 .addObject("invited", people.find(sent.person()).orElseThrow());
     }
