@@ -42,7 +42,15 @@ public class AnnulRecord implements InputCommand<AnyRecord, SentGrounds, Annulme
         Optional<UUID> item = subject.askCouncil(grounds);
         if (item.isPresent()) {
             return new AnnulmentResult(
-                    subject.type(), subject.id(), null, subject.title(), grounds, null, actor.person(), clock.instant(), item.get());
+                    subject.type(),
+                    subject.id(),
+                    null,
+                    subject.title(),
+                    grounds,
+                    null,
+                    actor.person(),
+                    clock.instant(),
+                    item.get());
         }
         subject.annul(grounds);
         return AnnulmentResult.of(annulments.find(subject.type(), subject.id()).orElseThrow());

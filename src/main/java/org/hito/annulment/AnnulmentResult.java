@@ -23,6 +23,14 @@ public record AnnulmentResult(
 
     static AnnulmentResult of(Annulment it) {
         return new AnnulmentResult(
-                it.type(), it.id(), it.initiative(), it.title(), it.grounds(), it.replacedBy(), it.person(), it.at(), null);
+                it.type(),
+                it.id(),
+                it.initiative(),
+                it.title(),
+                it.grounds(),
+                it.replacedBy(),
+                it.person(),
+                it.at(),
+                null);
     }
 }

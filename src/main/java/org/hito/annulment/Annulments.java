@@ -172,6 +172,8 @@ public class Annulments {
     /** Deletes the annulments of records whose rows are being deleted. The caller logs that. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void delete(List<UUID> records) {
-        jdbc.sql("DELETE FROM annulment WHERE record = ANY (?)").param(records.toArray(UUID[]::new)).update();
+        jdbc.sql("DELETE FROM annulment WHERE record = ANY (?)")
+                .param(records.toArray(UUID[]::new))
+                .update();
     }
 }

@@ -119,7 +119,9 @@ class RowRemoval {
     }
 
     private List<Dependent> dependents(Selection rows, StoredRow row) {
-        return ids(rows, row.id()).stream().map(id -> dependent(rows.table, id, row)).toList();
+        return ids(rows, row.id()).stream()
+                .map(id -> dependent(rows.table, id, row))
+                .toList();
     }
 
     /** A row without an id of its own has that of the record. */

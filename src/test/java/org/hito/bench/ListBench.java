@@ -92,11 +92,16 @@ class ListBench {
 
     private static String need(MoneyScene scene) {
         Map<String, Object> need = Map.of(
-                "firm", scene.firm("Telares"),
-                "what", "Vender el lote " + RecordCopies.SERIAL,
-                "area", "MARKETS",
-                "source", "VISIT",
-                "saidOn", scene.today);
+                "firm",
+                scene.firm("Telares"),
+                "what",
+                "Vender el lote " + RecordCopies.SERIAL,
+                "area",
+                "MARKETS",
+                "source",
+                "VISIT",
+                "saidOn",
+                scene.today);
         return scene.submit(201, scene.path() + "/needs", need).path("id").asString();
     }
 
@@ -110,9 +115,8 @@ class ListBench {
         MoneyScene small = initiativeWith(subject, PageLimit.DEFAULT);
         MoneyScene large = initiativeWith(subject, MANY);
         check.compare(small.stage.initiative());
-        assertThat(check.last())
-                .as("the copies agree with the audit log")
-                .noneMatch(it -> it.stream().contains(small.stage.initiative().toString()));
+        assertThat(check.last()).as("the copies agree with the audit log").noneMatch(it -> it.stream()
+                .contains(small.stage.initiative().toString()));
 
         compare(
                 subject.page + ", team",
@@ -140,7 +144,8 @@ class ListBench {
     }
 
     private Turns.Work open(Subject subject, MoneyScene scene, UUID reader) {
-        URI page = URI.create("http://127.0.0.1:%d/initiatives/%s/%s".formatted(port, scene.stage.initiative(), subject.page));
+        URI page = URI.create(
+                "http://127.0.0.1:%d/initiatives/%s/%s".formatted(port, scene.stage.initiative(), subject.page));
         HttpRequest request = HttpRequest.newBuilder(page)
                 .header("Cookie", "SESSION=" + as.cookie(reader).getValue())
                 .header("Accept", "text/html")

@@ -91,7 +91,22 @@ class AnotherChamberIT {
         putEverydayMistakesRight();
         recoverTheAdministratorsAccess();
 
-        assertThat(records.in(Set.of(), Set.of("body", "seat", "initiative", "enrolment", "person", "role", "organisation", "indicator", "measurement", "need", "contribution", "annulment", "annulled-record")))
+        assertThat(records.in(
+                        Set.of(),
+                        Set.of(
+                                "body",
+                                "seat",
+                                "initiative",
+                                "enrolment",
+                                "person",
+                                "role",
+                                "organisation",
+                                "indicator",
+                                "measurement",
+                                "need",
+                                "contribution",
+                                "annulment",
+                                "annulled-record")))
                 .isEmpty();
     }
 
@@ -280,13 +295,16 @@ class AnotherChamberIT {
 
     private void putEverydayMistakesRight() {
         editAccount("Ana Soto", form -> form.tick("roles", "PROFESSIONAL"));
-        marta.open(initiative + "/direction").send(marta.formTo("/team", "profesional").pick("person", "Ana Soto"));
+        marta.open(initiative + "/direction")
+                .send(marta.formTo("/team", "profesional").pick("person", "Ana Soto"));
 
         mistakes().putTheOthersRight(FIRM, "Ana Soto");
     }
 
     private ChamberMistakes mistakes() {
-        UUID director = jdbc.sql("SELECT id FROM person WHERE username = 'marta'").query(UUID.class).single();
+        UUID director = jdbc.sql("SELECT id FROM person WHERE username = 'marta'")
+                .query(UUID.class)
+                .single();
         return new ChamberMistakes(marta, new Api(mvc, as), director, initiative, calendar.today());
     }
 

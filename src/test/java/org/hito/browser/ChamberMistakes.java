@@ -127,7 +127,17 @@ final class ChamberMistakes {
     private void correctANeedAndAnExportStep(String firm, String other) {
         String need = enter(
                 initiative + "/needs",
-                Map.of("firm", other, "what", "Vender en Panamá", "area", "MARKETS", "source", "VISIT", "saidOn", today));
+                Map.of(
+                        "firm",
+                        other,
+                        "what",
+                        "Vender en Panamá",
+                        "area",
+                        "MARKETS",
+                        "source",
+                        "VISIT",
+                        "saidOn",
+                        today));
         correctAndAnnul("need", need, "what", "Vender en Panamá", "Vender en Chile", initiative + "/needs");
 
         String step = enter(
@@ -155,7 +165,17 @@ final class ChamberMistakes {
         String list = initiative + "/communications";
         String communication = enter(
                 list,
-                Map.of("audience", "FIRMS", "means", List.of("WEBSITE"), "told", "Feria de marzo", "day", today, "reach", 90));
+                Map.of(
+                        "audience",
+                        "FIRMS",
+                        "means",
+                        List.of("WEBSITE"),
+                        "told",
+                        "Feria de marzo",
+                        "day",
+                        today,
+                        "reach",
+                        90));
         correctAndAnnul("communication", communication, "told", "Feria de marzo", "Feria de abril", list);
     }
 
@@ -227,9 +247,11 @@ final class ChamberMistakes {
                         "currency", "COP",
                         "due", today.plusMonths(1),
                         "purpose", "Estudios"));
-        String organisation = get("/actors?q=Fundación Ensayo").at("/items/0/id").asString();
+        String organisation =
+                get("/actors?q=Fundación Ensayo").at("/items/0/id").asString();
         assertThat(visitor.open("/reports").text()).contains("Ensayo vacío", "Ensayo con aporte");
-        assertThat(visitor.open("/records/initiative/" + id(funded) + "/annul").text()).contains("márquela como prueba");
+        assertThat(visitor.open("/records/initiative/" + id(funded) + "/annul").text())
+                .contains("márquela como prueba");
 
         annul("initiative", id(empty));
         annul("contribution", pledge);
@@ -286,7 +308,8 @@ final class ChamberMistakes {
                 "responsible", "marta",
                 "frequency", "MONTHLY",
                 "targets", List.of(Map.of("value", 20, "by", today.plusYears(1)))));
-        data.putAll(Map.of("known", "YES", "baseline", 10, "baselineDate", today.minusYears(1), "baselineSource", "Censo"));
+        data.putAll(
+                Map.of("known", "YES", "baseline", 10, "baselineDate", today.minusYears(1), "baselineSource", "Censo"));
         return enter(initiative + "/indicators", data);
     }
 
@@ -329,7 +352,9 @@ final class ChamberMistakes {
 
     /** Returns the id of the new record. */
     private String enter(String path, Map<String, Object> data) {
-        return api.call(201, director, "POST /api" + path, Map.of("data", data)).path("id").asString();
+        return api.call(201, director, "POST /api" + path, Map.of("data", data))
+                .path("id")
+                .asString();
     }
 
     private JsonNode get(String path) {

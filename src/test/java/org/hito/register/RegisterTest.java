@@ -140,13 +140,20 @@ class RegisterTest {
 
     @Test
     void theDeclarationGivesAPageThatShowsTheFieldsAsText() {
-        Map<String, Object> letter = Map.of("direction", "OUTGOING", "day", scene.today, "party", "<b>Gobernación</b>", "subject", "Aval");
+        Map<String, Object> letter =
+                Map.of("direction", "OUTGOING", "day", scene.today, "party", "<b>Gobernación</b>", "subject", "Aval");
         JsonNode filed = scene.submit(201, scene.path() + "/letters", letter);
 
         assertThat(scene.page("/letters/" + filed.path("id").asString()))
-                .contains("<h1>Aval</h1>", filed.path("number").asString(), "Enviada", "&lt;b&gt;Gobernación", "ningún archivo")
+                .contains(
+                        "<h1>Aval</h1>",
+                        filed.path("number").asString(),
+                        "Enviada",
+                        "&lt;b&gt;Gobernación",
+                        "ningún archivo")
                 .doesNotContain("Anulada", "??");
-        assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/letters/new")).contains(scene.today.toString());
+        assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/letters/new"))
+                .contains(scene.today.toString());
     }
 
     @Test
@@ -162,7 +169,8 @@ class RegisterTest {
                 .contains("7.000.000", "/needs/" + credit)
                 .doesNotContain("Icontec");
         assertThat(scene.page(list + "?outcome=PENDING")).contains("Icontec").doesNotContain("Banco Sur");
-        assertThat(scene.get("/api" + list + "?q=certificacion").findValuesAsString("institution")).containsExactly("Icontec");
+        assertThat(scene.get("/api" + list + "?q=certificacion").findValuesAsString("institution"))
+                .containsExactly("Icontec");
         assertThat(differences()).isEmpty();
     }
 
@@ -172,9 +180,14 @@ class RegisterTest {
         scene.annul(200, "need", need);
         UUID chair = scene.bean(CreationScene.class).chair(scene.stage);
 
-        scene.api.mvc().perform(get("/needs/" + need).with(scene.api.as().visitor(scene.stage.director())))
+        scene.api
+                .mvc()
+                .perform(get("/needs/" + need).with(scene.api.as().visitor(scene.stage.director())))
                 .andExpect(redirectedUrl("/records/need/" + need));
-        scene.api.mvc().perform(get("/needs/" + need).with(scene.api.as().visitor(chair))).andExpect(status().isNotFound());
+        scene.api
+                .mvc()
+                .perform(get("/needs/" + need).with(scene.api.as().visitor(chair)))
+                .andExpect(status().isNotFound());
         scene.api.call(404, scene.stage.director(), "GET /api/needs/" + need, null);
     }
 
@@ -182,7 +195,11 @@ class RegisterTest {
     void theListOfGoalsShowsAnnulledOnesOnRequest() {
         UUID chair = scene.bean(CreationScene.class).chair(scene.stage);
         Map<String, Object> goal = Map.of("code", "P-1", "title", "De prueba", "source", "DEVELOPMENT_PLAN");
-        String path = "/records/goal/" + scene.api.call(201, chair, "POST /api/goals", Map.of("data", goal)).path("id").asString();
+        String path = "/records/goal/"
+                + scene.api
+                        .call(201, chair, "POST /api/goals", Map.of("data", goal))
+                        .path("id")
+                        .asString();
         scene.api.call(200, chair, "POST /api" + path + "/annul", Map.of("grounds", MoneyScene.GROUNDS));
 
         assertThat(scene.page("/goals")).contains(path);
@@ -199,11 +216,15 @@ class RegisterTest {
 
     private String refer(String need, String institution) {
         Map<String, Object> data = Map.of("institution", institution, "referredOn", scene.today);
-        return scene.submit(201, "/api/needs/" + need + "/referrals", data).path("id").asString();
+        return scene.submit(201, "/api/needs/" + need + "/referrals", data)
+                .path("id")
+                .asString();
     }
 
     private void obtain(String referral, String institution, long amount) {
-        scene.submit(200, "/api/referrals/" + referral + "/edit",
+        scene.submit(
+                200,
+                "/api/referrals/" + referral + "/edit",
                 Map.of("outcome", "OBTAINED", "amount", amount, "institution", institution, "referredOn", scene.today));
     }
 

@@ -65,7 +65,9 @@ class AnnulmentPages {
             AnnulmentResult result = commands.run(AnnulRecord.class, target, SentGrounds.of(grounds));
             return result.councilItem() == null
                     ? new Redirect(list, Map.of()).notice("annul.done").send(flash)
-                    : new Redirect(record.page(), Map.of()).notice("annul.asked").send(flash);
+                    : new Redirect(record.page(), Map.of())
+                            .notice("annul.asked")
+                            .send(flash);
         } catch (FormInvalid invalid) {
             response.setStatus(invalid.status().value());
             model.addAttribute("error", invalid.errors().get(0).message());

@@ -69,7 +69,8 @@ class BulkAnnulmentPages {
         model.addAttribute("grounds", grounds);
         for (AnyRecord record : selected) {
             try {
-                AnnulmentResult result = commands.run(AnnulRecord.class, Target.of(record.id()).with("type", type), SentGrounds.of(grounds));
+                AnnulmentResult result = commands.run(
+                        AnnulRecord.class, Target.of(record.id()).with("type", type), SentGrounds.of(grounds));
                 if (result.councilItem() != null) {
                     refused.add(new Selected(record, new StateMoved("annul.asked")));
                 }

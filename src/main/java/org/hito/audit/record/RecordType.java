@@ -357,7 +357,8 @@ public final class RecordType<T> {
     }
 
     private static PublishedEvents published(Amendable records) {
-        return PublishedEvents.of(records.name(), "/records/" + records.name() + "/{record}", "record=" + Amendable.RECORD);
+        return PublishedEvents.of(
+                records.name(), "/records/" + records.name() + "/{record}", "record=" + Amendable.RECORD);
     }
 
     private RecordType<T> amended(Amendable records, PublishedEvents published) {

@@ -69,7 +69,9 @@ public class MinutesList implements MinutesOfSession {
                 .bind(this::bind)
                 .param("body", filter.body())
                 .param("session", filter.session())
-                .param("status", filter.status() == null ? null : filter.status().name())
+                .param(
+                        "status",
+                        filter.status() == null ? null : filter.status().name())
                 .descending(SortKey.time("drafted_at"));
     }
 

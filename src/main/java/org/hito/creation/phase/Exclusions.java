@@ -59,7 +59,7 @@ public class Exclusions {
         if (!found.isEmpty()) {
             throw new DependentRecords("problem.initiative-has-dependents", found);
         }
-        }
+    }
 
     public void annul(UUID initiative, String grounds) {
         requireUnused(initiative);

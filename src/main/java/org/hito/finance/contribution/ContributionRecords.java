@@ -178,7 +178,9 @@ class ContributionRecords implements RecordDeclaration {
     }
 
     private static List<Comparison> exceptRemoved(List<Comparison> comparisons) {
-        return comparisons.stream().map(it -> it.amendedBy(AnnulledPledges.REMOVALS)).toList();
+        return comparisons.stream()
+                .map(it -> it.amendedBy(AnnulledPledges.REMOVALS))
+                .toList();
     }
 
     private List<Comparison> comparisons() {

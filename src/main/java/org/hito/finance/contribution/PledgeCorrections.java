@@ -60,7 +60,8 @@ class PledgeCorrections implements Correctable<Contribution> {
             ContributionTrail trail,
             TeamAccess team,
             DirectorNotices director,
-            CommunityCalendar calendar, FormerContributors former) {
+            CommunityCalendar calendar,
+            FormerContributors former) {
         this.list = list;
         this.table = table;
         this.form = form;

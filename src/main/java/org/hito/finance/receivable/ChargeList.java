@@ -107,7 +107,9 @@ public class ChargeList implements ServiceIncome, SubjectLoader<Charge> {
 
     /** All that is open in an initiative, for what happens to it whoever may see it. */
     List<Charge> open(UUID initiative) {
-        return table.source(new ChargeTable.Filter(initiative, false, null, OPEN)).page(null, PageLimit.MAX).items();
+        return table.source(new ChargeTable.Filter(initiative, false, null, OPEN))
+                .page(null, PageLimit.MAX)
+                .items();
     }
 
     /** What they come to, by currency. */

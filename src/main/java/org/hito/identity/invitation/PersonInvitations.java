@@ -24,7 +24,6 @@ import org.hito.platform.PageOf;
 import org.hito.platform.Secret;
 import org.hito.platform.StateMoved;
 import org.hito.platform.list.ListSource;
-import org.hito.platform.list.Lists;
 import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;

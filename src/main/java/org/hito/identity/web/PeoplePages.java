@@ -82,7 +82,9 @@ class PeoplePages {
                 .heading("identity.person.seats")
                 .drawnBy("identity/people :: seats")
                 .pageOnly();
-        list.text("access", it -> ListExport.text("identity.access." + it.person().access()))
+        list.text(
+                        "access",
+                        it -> ListExport.text("identity.access." + it.person().access()))
                 .heading("identity.person.access")
                 .pageOnly();
         list.filter(PageFilter.search("q", "identity.people.search"))

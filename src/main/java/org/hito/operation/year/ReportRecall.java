@@ -24,7 +24,9 @@ class ReportRecall implements Recallable {
     @Override
     public boolean covers(Item item) {
         return item.kind() == ItemKind.YEAR
-                && papers.ofItem(item.id()).filter(it -> it.kind() == YearPaper.Kind.REPORT).isPresent();
+                && papers.ofItem(item.id())
+                        .filter(it -> it.kind() == YearPaper.Kind.REPORT)
+                        .isPresent();
     }
 
     @Override

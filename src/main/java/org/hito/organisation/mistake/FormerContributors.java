@@ -50,7 +50,8 @@ public class FormerContributors {
     /** {@link KeptActors} has looked at the contributions that still count. */
     private boolean hasOtherRecords(UUID initiative, UUID organisation) {
         return types.all(OrganisationColumn.class).stream()
-                .filter(it -> !OrganisationRows.TABLES.contains(it.table()) && !it.table().equals("contribution"))
+                .filter(it -> !OrganisationRows.TABLES.contains(it.table())
+                        && !it.table().equals("contribution"))
                 .anyMatch(it -> jdbc.sql(
                                 "SELECT EXISTS (SELECT 1 FROM %s it WHERE it.%s = ? AND to_jsonb(it) ->> 'initiative' = ?)"
                                         .formatted(it.table(), it.column()))

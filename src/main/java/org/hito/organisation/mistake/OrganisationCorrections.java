@@ -58,7 +58,8 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
             KeptActors actors,
             Annulments annulments,
             TaskForms forms,
-            Trail trail, ObjectProvider<AnnulledUses> annulledUses) {
+            Trail trail,
+            ObjectProvider<AnnulledUses> annulledUses) {
         this.organisations = organisations;
         this.rows = rows;
         this.dependents = dependents;

@@ -44,7 +44,8 @@ class OrganisationDependents {
             ObjectProvider<OrganisationUses> uses,
             TeamAccess team,
             MessageSource messages,
-            CaseHolds holds, ObjectProvider<AnnulledUses> annulled) {
+            CaseHolds holds,
+            ObjectProvider<AnnulledUses> annulled) {
         this.jdbc = jdbc;
         this.types = types;
         this.records = records;

@@ -60,7 +60,8 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
             CurrentActor currentActor,
             CommunityCalendar calendar,
             Clock clock,
-            TeamAccess access, IndicatorChanges corrections) {
+            TeamAccess access,
+            IndicatorChanges corrections) {
         this.changes = changes;
         this.question = question;
         this.initiatives = initiatives;
@@ -93,7 +94,9 @@ public class ChangeBaseline implements FormCommand<Indicator, None> {
                 .unless(
                         changes.pending(it.id()).isPresent(),
                         () -> new StateMoved("problem.baseline-change-pending", it.name()))
-                .unless(corrections.pending(it).isPresent(), () -> new StateMoved("problem.indicator-change-pending", it.name()));
+                .unless(
+                        corrections.pending(it).isPresent(),
+                        () -> new StateMoved("problem.indicator-change-pending", it.name()));
     }
 
     @Override

@@ -34,7 +34,15 @@ class IndicatorApproval implements Approval {
     private final CurrentActor actor;
     private final CommunityCalendar calendar;
 
-    IndicatorApproval(Indicators indicators, Measurements measurements, BaselineChanges baselines, IndicatorChanges changes, IndicatorQuestion question, PutToVote council, CurrentActor actor, CommunityCalendar calendar) {
+    IndicatorApproval(
+            Indicators indicators,
+            Measurements measurements,
+            BaselineChanges baselines,
+            IndicatorChanges changes,
+            IndicatorQuestion question,
+            PutToVote council,
+            CurrentActor actor,
+            CommunityCalendar calendar) {
         this.indicators = indicators;
         this.measurements = measurements;
         this.baselines = baselines;
@@ -54,7 +62,8 @@ class IndicatorApproval implements Approval {
     public Optional<UUID> askToCorrect(StoredRow row, ObjectNode columns, String grounds) {
         Indicator indicator = indicators.ofTask(row.id());
         Map<String, String> meaning = MEANING.stream()
-                .filter(it -> columns.has(it) && !row.text(it).equals(columns.path(it).asString("")))
+                .filter(it ->
+                        columns.has(it) && !row.text(it).equals(columns.path(it).asString("")))
                 .collect(Collectors.toMap(it -> it, it -> columns.path(it).asString("")));
         List<Target> targets = columns.has(IndicatorRegister.TARGETS)
                 ? IndicatorRegister.targets(columns.path(IndicatorRegister.TARGETS))
@@ -77,7 +86,9 @@ class IndicatorApproval implements Approval {
     @Override
     public boolean isNeededToAnnul(StoredRow row) {
         Indicator indicator = indicators.ofTask(row.id());
-        return isJudged(indicator) || baselines.exist(row.id()) || changes.pending(indicator).isPresent();
+        return isJudged(indicator)
+                || baselines.exist(row.id())
+                || changes.pending(indicator).isPresent();
     }
 
     @Override

@@ -33,7 +33,14 @@ record IndicatorChange(
             Indicator it, Map<String, String> columns, List<Target> targets, String grounds, UUID askedBy) {
         List<Target> stored = it.running().targets();
         return new IndicatorChange(
-                it.id(), it.name(), false, columns, without(stored, targets), without(targets, stored), grounds, askedBy);
+                it.id(),
+                it.name(),
+                false,
+                columns,
+                without(stored, targets),
+                without(targets, stored),
+                grounds,
+                askedBy);
     }
 
     boolean changesTargets() {
@@ -42,8 +49,8 @@ record IndicatorChange(
 
     /** The targets after the change, by date. */
     List<Target> applyTo(List<Target> targets) {
-        Stream<Target> kept = without(targets, removedTargets).stream()
-                .filter(it -> addedTargets.stream().noneMatch(added -> added.by().equals(it.by())));
+        Stream<Target> kept = without(targets, removedTargets).stream().filter(it -> addedTargets.stream()
+                .noneMatch(added -> added.by().equals(it.by())));
         return Stream.concat(kept, addedTargets.stream())
                 .sorted(Comparator.comparing(Target::by))
                 .toList();
@@ -53,7 +60,8 @@ record IndicatorChange(
     static List<Target> without(List<Target> targets, List<Target> others) {
         return targets.stream()
                 .filter(it -> others.stream()
-                        .noneMatch(other -> other.by().equals(it.by()) && other.value().compareTo(it.value()) == 0))
+                        .noneMatch(other ->
+                                other.by().equals(it.by()) && other.value().compareTo(it.value()) == 0))
                 .toList();
     }
 }

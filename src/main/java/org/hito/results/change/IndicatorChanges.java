@@ -72,7 +72,8 @@ public class IndicatorChanges {
     }
 
     boolean isAdopted(UUID initiative, UUID item) {
-        return history.find(AuditStream.initiative(initiative), ADOPTED, ITEM, item.toString()).isPresent();
+        return history.find(AuditStream.initiative(initiative), ADOPTED, ITEM, item.toString())
+                .isPresent();
     }
 
     void add(UUID initiative, UUID item, IndicatorChange change) {

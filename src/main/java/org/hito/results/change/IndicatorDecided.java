@@ -39,7 +39,15 @@ class IndicatorDecided implements Recallable {
     private final Trail trail;
     private final JsonMapper json;
 
-    IndicatorDecided(IndicatorChanges changes, Indicators indicators, RowCorrections indicatorCorrectionRegister, Successions successions, Notices notices, CurrentActor actor, Trail trail, JsonMapper json) {
+    IndicatorDecided(
+            IndicatorChanges changes,
+            Indicators indicators,
+            RowCorrections indicatorCorrectionRegister,
+            Successions successions,
+            Notices notices,
+            CurrentActor actor,
+            Trail trail,
+            JsonMapper json) {
         this.changes = changes;
         this.indicators = indicators;
         this.register = indicatorCorrectionRegister;
@@ -74,7 +82,9 @@ class IndicatorDecided implements Recallable {
         Indicator indicator = indicators.locked(change.id());
         boolean approved = outcome == Outcome.APPROVED || outcome == Outcome.APPROVED_WITH_CONDITIONS;
         boolean prevented = approved && change.annuls() && register.isUsed(change.id());
-        String event = prevented ? IndicatorChanges.NOT_APPLIED : approved ? IndicatorChanges.ADOPTED : IndicatorChanges.REFUSED;
+        String event = prevented
+                ? IndicatorChanges.NOT_APPLIED
+                : approved ? IndicatorChanges.ADOPTED : IndicatorChanges.REFUSED;
         trail.record(IndicatorChanges.entry(event, initiative, item, change));
         if (approved && !prevented) {
             // The change is logged under the person who asked for it, and not under whoever cast the last ballot.

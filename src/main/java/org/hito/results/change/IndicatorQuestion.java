@@ -28,7 +28,8 @@ class IndicatorQuestion implements ComposedTitles {
     private final BaselineQuestion baselines;
     private final MessageSource texts;
 
-    IndicatorQuestion(Initiatives initiatives, Measurements measurements, BaselineQuestion baselines, MessageSource texts) {
+    IndicatorQuestion(
+            Initiatives initiatives, Measurements measurements, BaselineQuestion baselines, MessageSource texts) {
         this.initiatives = initiatives;
         this.measurements = measurements;
         this.baselines = baselines;
@@ -79,7 +80,9 @@ class IndicatorQuestion implements ComposedTitles {
     private String text(Indicator it, IndicatorChange change) {
         List<String> lines = new ArrayList<>();
         lines.add(say("results.item.now", baselines.said(Objects.requireNonNull(it.baseline())), it.unit()));
-        lines.add(say("results.item.measurements", String.valueOf(measurements.of(it.id()).size())));
+        lines.add(say(
+                "results.item.measurements",
+                String.valueOf(measurements.of(it.id()).size())));
         Map<String, String> columns = change.columns();
         if (columns.containsKey("subject")) {
             lines.add(say(
@@ -92,7 +95,9 @@ class IndicatorQuestion implements ComposedTitles {
         }
         if (columns.containsKey("direction")) {
             lines.add(say(
-                    "results.item.direction", say("Direction." + it.direction()), say("Direction." + columns.get("direction"))));
+                    "results.item.direction",
+                    say("Direction." + it.direction()),
+                    say("Direction." + columns.get("direction"))));
         }
         List<Target> targets = it.running().targets();
         lines.add(say("results.item.targets-now", baselines.targets(targets)));

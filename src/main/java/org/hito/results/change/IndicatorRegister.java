@@ -45,7 +45,13 @@ class IndicatorRegister {
     private final TeamAccess team;
     private final MessageSource texts;
 
-    IndicatorRegister(Indicators indicators, LateMeasurements late, IndicatorApproval approval, Responsible responsible, TeamAccess team, MessageSource texts) {
+    IndicatorRegister(
+            Indicators indicators,
+            LateMeasurements late,
+            IndicatorApproval approval,
+            Responsible responsible,
+            TeamAccess team,
+            MessageSource texts) {
         this.indicators = indicators;
         this.late = late;
         this.approval = approval;
@@ -146,7 +152,9 @@ class IndicatorRegister {
     private boolean saveTargets(StoredRow row, ObjectNode columns) {
         JsonNode sent = columns.remove(TARGETS);
         Indicator indicator = indicators.ofTask(row.id());
-        if (sent == null || normalised(targets(sent)).equals(normalised(indicator.running().targets()))) {
+        if (sent == null
+                || normalised(targets(sent))
+                        .equals(normalised(indicator.running().targets()))) {
             return false;
         }
         indicators.replaceTargets(indicator, targets(sent));

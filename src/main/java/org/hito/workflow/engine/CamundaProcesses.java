@@ -48,7 +48,8 @@ class CamundaProcesses implements Processes {
             ModelIncidents incidents,
             CurrentActor actor,
             JdbcClient jdbc,
-            ExternalTaskService externalTasks, RepositoryService repository) {
+            ExternalTaskService externalTasks,
+            RepositoryService repository) {
         this.runtime = runtime;
         this.tasks = tasks;
         this.tree = tree;
@@ -111,9 +112,10 @@ class CamundaProcesses implements Processes {
         Optional<Caller> caller = runningInstance(calledProcess, businessKey).flatMap(this::caller);
         while (caller.isPresent()) {
             Caller at = caller.get();
-            Optional<UserTask> task = repository.getBpmnModelInstance(at.definition()).getModelElementsByType(UserTask.class).stream()
-                    .filter(it -> form.equals(it.getCamundaFormRef()))
-                    .findFirst();
+            Optional<UserTask> task =
+                    repository.getBpmnModelInstance(at.definition()).getModelElementsByType(UserTask.class).stream()
+                            .filter(it -> form.equals(it.getCamundaFormRef()))
+                            .findFirst();
             if (task.isPresent()) {
                 return actor.asProcess(() -> {
                     runtime.createProcessInstanceModification(at.instance())

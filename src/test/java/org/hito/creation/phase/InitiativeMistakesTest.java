@@ -212,11 +212,14 @@ class InitiativeMistakesTest {
         recall(200, director, round);
 
         assertThat(scene.waiting(stage)).contains("report-year").doesNotContain("plan-year");
-        assertThat(api.get(scene.chair(stage), "/api/tasks").toString()).doesNotContain(stage.initiative().toString());
+        assertThat(api.get(scene.chair(stage), "/api/tasks").toString())
+                .doesNotContain(stage.initiative().toString());
         assertThat(api.page(director, page + "/history")).contains("retiró el envío del informe");
         assertThat(api.page(director, page + "/years/" + money.today.getYear())).doesNotContain("apresurado");
         nothingDiffersFromTheAuditLog();
-        scene.workOn(stage, "report-year", data -> assertThat(data.path("summary").asString()).contains("apresurado"));
+        scene.workOn(
+                stage, "report-year", data -> assertThat(data.path("summary").asString())
+                        .contains("apresurado"));
         assertThat(scene.openRound(stage).item().submission()).isEqualTo(2);
         scene.council(stage, Vote.APPROVE);
         assertThat(scene.waiting(stage)).contains("plan-year");
@@ -284,7 +287,9 @@ class InitiativeMistakesTest {
                             .asBoolean())
                     .isTrue();
             assertThat(api.get(reader, "/api/search?q=" + name()).toString()).doesNotContain(id);
-            assertThat(api.page(reader, page)).contains("Anulada", "No alcanzado").doesNotContain("por alcanzar");
+            assertThat(api.page(reader, page))
+                    .contains("Anulada", "No alcanzado")
+                    .doesNotContain("por alcanzar");
             assertIsInNoReport(reader);
         }
         assertThat(api.page(director, "/initiatives?annulled=true")).contains(id, "· Anulada");
@@ -351,11 +356,16 @@ class InitiativeMistakesTest {
     /** Returns its page. */
     private String proposeMacroProject() {
         FormCommands commands = beans.getBean(FormCommands.class);
-        return "/projects/" + scene.as(director, () -> {
-            TaskForms.Handed form = scene.inTransaction(() -> commands.form(ProposeProjectStart.class, stage.initiative()));
-            ObjectNode data = stage.client().answer(form.schema(), form.initial()).put("executionEstimate", 2_000_000_000L);
-            return commands.submit(ProposeProjectStart.class, stage.initiative(), data).id();
-        });
+        return "/projects/"
+                + scene.as(director, () -> {
+                    TaskForms.Handed form =
+                            scene.inTransaction(() -> commands.form(ProposeProjectStart.class, stage.initiative()));
+                    ObjectNode data = stage.client()
+                            .answer(form.schema(), form.initial())
+                            .put("executionEstimate", 2_000_000_000L);
+                    return commands.submit(ProposeProjectStart.class, stage.initiative(), data)
+                            .id();
+                });
     }
 
     private UUID convene() {

@@ -116,7 +116,8 @@ class NeedsTest {
         Stage stage = scene.registered();
         String firm = firm(stage, "Telares " + UUID.randomUUID());
         List<String> paths = Stream.of("Abierta", "Rechazada", "Ofrecida", "Remitida")
-                .map(it -> send(201, stage, post("/api/initiatives/{id}/needs", stage.initiative()), needs(firm, it, "VISIT")))
+                .map(it -> send(
+                        201, stage, post("/api/initiatives/{id}/needs", stage.initiative()), needs(firm, it, "VISIT")))
                 .map(it -> "/api/needs/" + JsonPath.<String>read(it, "$.id"))
                 .toList();
         String service = JsonPath.read(send(201, stage, post("/api/services"), service(stage)), "$.id");

@@ -64,7 +64,8 @@ class ResultCorrectionTest {
         JsonNode asked = correct("name", "Sellos", "unit", "sedes", "direction", "DOWN", "targets", targets(11, 20));
 
         Round round = creation.openRound(scene.stage);
-        assertThat(asked.path("councilItem").asString()).isEqualTo(round.item().id().toString());
+        assertThat(asked.path("councilItem").asString())
+                .isEqualTo(round.item().id().toString());
         assertThat(scene.api.page(creation.chair(scene.stage), "/rounds/" + round.id()))
                 .contains("de «empresas» a «sedes»", "de «Aumentar» a «Disminuir»", "11 (", MoneyScene.GROUNDS);
         assertThat(scene.page("/indicators/" + indicator)).contains("en estudio del consejo", "/rounds/" + round.id());
@@ -112,7 +113,8 @@ class ResultCorrectionTest {
         assertThat(scene.page(annul)).contains("necesita la aprobación del consejo");
 
         scene.send(302, annul, "grounds", MoneyScene.GROUNDS);
-        assertThat(creation.openRound(scene.stage).item().title()).isEqualTo("Anulación del indicador Empresas certificadas");
+        assertThat(creation.openRound(scene.stage).item().title())
+                .isEqualTo("Anulación del indicador Empresas certificadas");
         assertThat(read().at("/last/value").asInt()).isEqualTo(12);
         creation.council(scene.stage, Vote.APPROVE);
 
@@ -207,16 +209,24 @@ class ResultCorrectionTest {
 
     private void proposeBaseline() {
         Map<String, Object> data = Map.of(
-                "baseline", 8,
-                "baselineDate", scene.today.minusMonths(2),
-                "baselineSource", "Censo",
-                "grounds", "Hay un censo.",
-                "targets", targets(12, 20));
+                "baseline",
+                8,
+                "baselineDate",
+                scene.today.minusMonths(2),
+                "baselineSource",
+                "Censo",
+                "grounds",
+                "Hay un censo.",
+                "targets",
+                targets(12, 20));
         scene.submit(200, "/api/indicators/" + indicator + "/baseline-changes", data);
     }
 
     private void recall() {
-        scene.post(200, "/api/rounds/" + creation.openRound(scene.stage).id() + "/recall", Map.of("grounds", "Fue un error."));
+        scene.post(
+                200,
+                "/api/rounds/" + creation.openRound(scene.stage).id() + "/recall",
+                Map.of("grounds", "Fue un error."));
     }
 
     private String history() {

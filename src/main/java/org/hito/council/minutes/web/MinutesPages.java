@@ -65,7 +65,8 @@ class MinutesPages {
             DraftDesk draft,
             Commands commands,
             IdentityChecks checks,
-            FreshPassword freshPassword, Lists lists) {
+            FreshPassword freshPassword,
+            Lists lists) {
         this.list = list;
         this.views = views;
         this.paper = paper;

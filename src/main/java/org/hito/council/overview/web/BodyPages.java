@@ -100,7 +100,8 @@ class BodyPages {
             CommunityCalendar calendar,
             SessionSchedule schedule,
             Recommendations recommendations,
-            InitiativesOfBody served, Lists lists) {
+            InitiativesOfBody served,
+            Lists lists) {
         this.bodies = bodies;
         this.views = views;
         this.rounds = rounds;

@@ -36,7 +36,13 @@ class GoalPages {
     private final Commands commands;
     private final Annulments annulments;
 
-    GoalPages(Goals goals, GoalReport report, InitiativeFrames frames, TeamAccess team, Commands commands, Annulments annulments) {
+    GoalPages(
+            Goals goals,
+            GoalReport report,
+            InitiativeFrames frames,
+            TeamAccess team,
+            Commands commands,
+            Annulments annulments) {
         this.goals = goals;
         this.report = report;
         this.frames = frames;
@@ -49,7 +55,9 @@ class GoalPages {
     String all(@RequestParam(required = false) @Nullable String after, Model model) {
         addProgress(report.page(after, INITIATIVES), after, model);
         model.addAttribute("retired", goals.all().stream().filter(Goal::retired).toList());
-        model.addAttribute("annulled", annulments.page(null, "goal", null, PageLimit.DEFAULT).items());
+        model.addAttribute(
+                "annulled",
+                annulments.page(null, "goal", null, PageLimit.DEFAULT).items());
         model.addAttribute("mayAdd", commands.permits(AddGoal.class, None.NONE));
         return "goal/list";
     }

@@ -50,7 +50,8 @@ class ChargePages {
             Documents documents,
             SettledThings settled,
             InitiativeFrames frames,
-            TeamAccess team, Lists lists) {
+            TeamAccess team,
+            Lists lists) {
         this.charges = charges;
         this.views = views;
         this.access = access;

@@ -143,7 +143,10 @@ class InvitationPages {
 
     @PostMapping("/{id}/again")
     ModelAndView again(
-            @PathVariable UUID id, @RequestParam(defaultValue = "false") boolean byHand, Model model, RedirectAttributes redirect) {
+            @PathVariable UUID id,
+            @RequestParam(defaultValue = "false") boolean byHand,
+            Model model,
+            RedirectAttributes redirect) {
         return told(
                 commands.run(RenewPersonInvitation.class, Target.of(id), new RenewPersonInvitation.AnotherLink(byHand)),
                 model,

@@ -59,7 +59,8 @@ class IndicatorPages {
             People people,
             Documents documents,
             Commands commands,
-            Lists lists, IndicatorChanges corrections) {
+            Lists lists,
+            IndicatorChanges corrections) {
         this.reading = reading;
         this.indicators = indicators;
         this.changes = changes;
