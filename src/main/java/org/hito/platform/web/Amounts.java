@@ -23,6 +23,11 @@ public class Amounts {
         return written(rounded, rounded.stripTrailingZeros().scale() > 0 ? DECIMALS : 0);
     }
 
+    /** For a stored text that others read in another language. Spaces group the digits, because 11,800 and 11.800 swap meanings. */
+    public String unambiguous(BigDecimal amount) {
+        return of(amount).replaceAll("[.,](?=\\d{3})", "\u00a0");
+    }
+
     /** In millions with at most one decimal, for where there is little room; less than a million is written out. */
     public String brief(BigDecimal amount) {
         return amount.abs().compareTo(MILLION) < 0

@@ -86,12 +86,12 @@ class BaselineQuestion implements ComposedTitles {
     }
 
     String said(Baseline it) {
-        return say("results.item.baseline", amounts.of(it.value()), moments.day(it.on()), it.source());
+        return say("results.item.baseline", amounts.unambiguous(it.value()), moments.day(it.on()), it.source());
     }
 
     String targets(List<Target> targets) {
         return targets.stream()
-                .map(it -> amounts.of(it.value()) + " (" + moments.day(it.by()) + ")")
+                .map(it -> amounts.unambiguous(it.value()) + " (" + moments.day(it.by()) + ")")
                 .collect(Collectors.joining(", "));
     }
 

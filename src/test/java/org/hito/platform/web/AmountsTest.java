@@ -34,6 +34,14 @@ class AmountsTest {
     }
 
     @Test
+    void a_stored_number_reads_the_same_in_both_languages() {
+        LocaleContextHolder.setLocale(Locale.ENGLISH);
+        assertThat(amounts.unambiguous(new BigDecimal("11800"))).isEqualTo("11\u00a0800");
+        LocaleContextHolder.setLocale(Locale.forLanguageTag("es"));
+        assertThat(amounts.unambiguous(new BigDecimal("1011800.5"))).isEqualTo("1\u00a0011\u00a0800,50");
+    }
+
+    @Test
     void a_share_stays_within_its_whole() {
         assertThat(amounts.share(new BigDecimal("1"), new BigDecimal("3"))).isEqualByComparingTo("33.3");
         assertThat(amounts.share(new BigDecimal("5"), new BigDecimal("3"))).isEqualByComparingTo("100");
