@@ -152,6 +152,8 @@ class RegisterTest {
                         "&lt;b&gt;Gobernación",
                         "ningún archivo")
                 .doesNotContain("Anulada", "??");
+        assertThat(scene.page("/records/letter/" + filed.path("id").asString() + "/correct"))
+                .contains("conserva su número");
         assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/letters/new"))
                 .contains(scene.today.toString());
     }

@@ -67,6 +67,7 @@ class ReferralRecords implements RecordDeclaration {
                 .form("refer-need", RECORDED)
                 .checkedBy(ReferralRecords::datesInOrder)
                 .listedOn(PAGE)
+                .with(it -> it.shownOn(PAGE))
                 .pages("referral")
                 .column("needTitle", it -> it.link(referral -> "/needs/" + referral.need()))
                 .api("referral", "List or search the referrals of an initiative, the newest first");

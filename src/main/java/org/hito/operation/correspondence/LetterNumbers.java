@@ -7,9 +7,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import org.hito.form.FieldError;
+import org.hito.form.FormSchema;
 import org.hito.initiative.InitiativeLocks;
 import org.hito.register.StoredRow;
 import org.hito.workflow.task.Answers;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
@@ -27,10 +30,12 @@ class LetterNumbers {
 
     private final JdbcClient jdbc;
     private final InitiativeLocks locks;
+    private final MessageSource messages;
 
-    LetterNumbers(JdbcClient jdbc, InitiativeLocks locks) {
+    LetterNumbers(JdbcClient jdbc, InitiativeLocks locks, MessageSource messages) {
         this.jdbc = jdbc;
         this.locks = locks;
+        this.messages = messages;
     }
 
     void lock(StoredRow letter) {
@@ -56,6 +61,12 @@ class LetterNumbers {
             String stored = letter.text("number");
             columns.put("number", stored.isEmpty() ? next(letter.initiative(), columns) : stored);
         }
+    }
+
+    /** The form's own hint is true only of a new letter. */
+    FormSchema hintForCorrection(StoredRow letter, FormSchema form) {
+        return form.helping(
+                "number", messages.getMessage("letters.number.kept", null, LocaleContextHolder.getLocale()));
     }
 
     /** The prefixes stand for <i>entrada</i> and <i>salida</i>. Each year starts at 1. */

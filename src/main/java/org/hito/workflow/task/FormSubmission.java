@@ -70,6 +70,7 @@ public class FormSubmission {
         Set<String> refused = errors.stream().map(FieldError::field).collect(Collectors.toSet());
         Stream.concat(answers.notAhead(schema.fields(), calendar).stream(), between.apply(answers).stream())
                 .filter(it -> !refused.contains(it.field()))
+                .distinct()
                 .forEach(errors::add);
         refuse(schema, errors);
         dates.question(schema, answers, initial);
