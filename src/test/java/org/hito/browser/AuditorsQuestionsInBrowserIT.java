@@ -94,8 +94,10 @@ class AuditorsQuestionsInBrowserIT {
     @Test
     void whoHadWhichRolesAndSeatsOnADay() {
         follow("Roles y puestos en una fecha");
-        type("Fecha de corte", calendar.today().minusDays(40).toString());
-        send("Buscar");
+        click();
+        auditor.page.locator(".as-of-choose summary").click();
+        type("Ver esta página con corte al", calendar.today().minusDays(40).toString());
+        press(auditor.page.locator(".as-of-ask button"));
         assertThat(auditor.text()).contains("Así estaba el");
         assertThat(line("Catalina Arango Mesa")).contains("Dirección", "Activo");
         assertThat(line("Álvaro Restrepo Luján")).contains("Consejo Promotor", "Presidencia", "Activo");
