@@ -50,7 +50,7 @@ public abstract class AddRecord<S, T extends Record> implements FormCommand<S, T
                 .filter(it -> it.type() == LocalDate.class && !it.isNullable())
                 .flatMap(it -> register.annullable().fields().keyOf(it.column()).stream())
                 .forEach(key -> data.put(key, register.today().toString()));
-        return new FormPrefill(data, options.options(), options.currency(), options.hidden(), options.help());
+        return options.withData(data);
     }
 
     @Override

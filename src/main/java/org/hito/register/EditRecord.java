@@ -52,7 +52,7 @@ public abstract class EditRecord<T extends Record> implements FormCommand<T, T>,
         StoredRow row = register.row(record);
         FormPrefill options = register.annullable().options(row);
         ObjectNode data = register.annullable().fields().answers(row);
-        return new FormPrefill(data, options.options(), options.currency(), options.hidden(), options.help());
+        return options.withData(data);
     }
 
     /** The record has more values than the form has fields. */

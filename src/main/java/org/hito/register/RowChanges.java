@@ -123,9 +123,7 @@ class RowChanges {
 
     TaskForms.Handed form(String id, RowForm fields, FormPrefill options, StoredRow row) {
         ObjectNode stored = fields.answers(row);
-        FormPrefill prefill =
-                new FormPrefill(null, options.options(), options.currency(), options.hidden(), options.help());
-        TaskForms.Handed blank = forms.blank(id, prefill, row.id());
+        TaskForms.Handed blank = forms.blank(id, options.withData(null), row.id());
         FormSchema schema = fields.restrict(
                 blank.schema(),
                 stored,

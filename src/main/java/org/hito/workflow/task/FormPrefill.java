@@ -39,4 +39,9 @@ public record FormPrefill(
     public static FormPrefill of(ObjectNode data) {
         return new FormPrefill(data, Map.of());
     }
+
+    /** The same options, currency and hints with other initial data. */
+    public FormPrefill withData(@Nullable ObjectNode other) {
+        return new FormPrefill(other, options, currency, hidden, help);
+    }
 }
