@@ -178,9 +178,13 @@ public final class Register<T extends Record> implements Annullable.Source, Gene
 
     /** The record's own page, or else the page that lists it. */
     public String page(T stored) {
-        ObjectNode values = store.columns(stored);
-        String pattern = ownPage().map(it -> it.replace("{id}", "{it.id}")).orElse(home);
-        return COLUMN_IN_PATH.matcher(pattern).replaceAll(it -> values.path(it.group(1))
+        return ownPage()
+                .map(it -> it.replace("{id}", store.id(stored).toString()))
+                .orElseGet(() -> home(store.columns(stored)));
+    }
+
+    private String home(ObjectNode values) {
+        return COLUMN_IN_PATH.matcher(home).replaceAll(it -> values.path(it.group(1))
                 .asString());
     }
 
