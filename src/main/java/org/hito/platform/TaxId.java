@@ -17,7 +17,7 @@ public record TaxId(String digits) {
     private static final Pattern OF_A_FIRM = Pattern.compile("([89][0-9]{8})([0-9])");
 
     /** A number that went through a spreadsheet as one. */
-    private static final Pattern CELL = Pattern.compile("([0-9]{6,10})[.,]0");
+    private static final Pattern CELL = Pattern.compile("([0-9]{6,11})[.,]0");
 
     private static final int[] WEIGHTS = {3, 7, 13, 17, 19, 23, 29, 37, 41, 43};
     private static final int MODULUS = 11;
@@ -45,11 +45,7 @@ public record TaxId(String digits) {
      * digit or without. Empty for anything that is no tax id.
      */
     public static Optional<Typed> read(String typed) {
-        String bare = typed.replaceAll("[\\p{Z}\\p{C}]", "")
-                .replaceAll("[\\p{Pd}\u2212]", "-")
-                .replaceFirst("(?i)^nit[.:]*", "");
-        Matcher cell = CELL.matcher(bare);
-        Matcher written = WRITTEN.matcher(cell.matches() ? cell.group(1) : bare.replaceAll("[.,']", ""));
+        Matcher written = WRITTEN.matcher(bare(typed));
         if (!written.matches()) {
             return Optional.empty();
         }
@@ -62,6 +58,15 @@ public record TaxId(String digits) {
         }
         TaxId taxId = new TaxId(written.group(1));
         return Optional.of(new Typed(taxId, taxId.checkDigit()));
+    }
+
+    /** The text without its prefix, spaces and grouping marks. */
+    static String bare(String typed) {
+        String bare = typed.replaceAll("[\\p{Z}\\p{C}]", "")
+                .replaceAll("[\\p{Pd}\u2212]", "-")
+                .replaceFirst("(?i)^nit[.:]*", "");
+        Matcher cell = CELL.matcher(bare);
+        return cell.matches() ? cell.group(1) : bare.replaceAll("[.,']", "");
     }
 
     private static Typed typed(String digits, String checkDigit) {
