@@ -42,6 +42,15 @@ public interface ImportSchema {
         return target.recognise(sheet);
     }
 
+    /**
+     * Names the fields that several columns could hold. The answer has the key {@code columnFor.<field>}.
+     *
+     * @param proposed the result of {@link #proposeColumns}, which applies as long as there is no answer
+     */
+    default List<ColumnChoice> columnChoices(ImportTarget target, Sheet sheet, List<@Nullable String> proposed) {
+        return List.of();
+    }
+
     /** The importer's own questions. Those about number and date fields are added automatically. */
     default List<Question> questions(MappedSheet sheet) {
         return List.of();

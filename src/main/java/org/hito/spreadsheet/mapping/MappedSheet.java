@@ -30,6 +30,7 @@ public final class MappedSheet {
     private final ImportTarget target;
     private final Answers answers;
     private final String keyPrefix;
+    private final List<ColumnQuestion> columnQuestions;
     private final List<@Nullable ImportField> fields = new ArrayList<>();
     private final Map<String, List<Integer>> columnsByField = new HashMap<>();
     private final Map<String, NumberColumn> numbers = new HashMap<>();
@@ -41,14 +42,20 @@ public final class MappedSheet {
         this.target = target;
         this.answers = answers;
         this.keyPrefix = keyPrefix;
-        List<String> proposed = answers.columns().orElseGet(() -> schema.proposeColumns(target, sheet, answers).stream()
-                .map(it -> Objects.toString(it, ""))
-                .toList());
+        List<@Nullable String> proposal = schema.proposeColumns(target, sheet, answers);
+        List<String> proposed =
+                proposal.stream().map(it -> Objects.toString(it, "")).toList();
+        List<String> given = answers.columns().orElse(proposed);
+        List<String> keys = new ArrayList<>();
         for (int column = 0; column < sheet.header().size(); column++) {
-            assign(
-                    column,
-                    answers.values()
-                            .getOrDefault(columnKey(column), column < proposed.size() ? proposed.get(column) : ""));
+            keys.add(answers.values().getOrDefault(columnKey(column), column < given.size() ? given.get(column) : ""));
+        }
+        columnQuestions = schema.columnChoices(target, sheet, proposal).stream()
+                .map(it -> new ColumnQuestion(it, sheet, proposed, keyPrefix))
+                .toList();
+        columnQuestions.forEach(it -> it.apply(answers, keys));
+        for (int column = 0; column < keys.size(); column++) {
+            assign(column, keys.get(column));
         }
     }
 
@@ -164,8 +171,23 @@ public final class MappedSheet {
 
     /** The keys of all answers about single columns. */
     Stream<String> answerKeys() {
-        return Stream.of(COLUMN, Answers.DECIMAL, Answers.DATE_ORDER, Answers.PERIOD_KIND)
-                .flatMap(name -> IntStream.range(0, fields.size()).mapToObj(it -> key(name, it)));
+        return Stream.concat(
+                Stream.of(COLUMN, Answers.DECIMAL, Answers.DATE_ORDER, Answers.PERIOD_KIND)
+                        .flatMap(name -> IntStream.range(0, fields.size()).mapToObj(it -> key(name, it))),
+                columnQuestions.stream().map(ColumnQuestion::key));
+    }
+
+    /** The open questions about which column holds a field. Once answered, the field of each column shows the choice. */
+    Stream<Question> columnQuestions() {
+        return columnQuestions.stream().filter(ColumnQuestion::open).map(it -> it.question(this));
+    }
+
+    /** The keys of the questions about columns that need no answer any more. */
+    public List<String> settledColumnQuestions() {
+        return columnQuestions.stream()
+                .filter(it -> !it.open())
+                .map(ColumnQuestion::key)
+                .toList();
     }
 
     /** Names columns by heading and letter: "Meta (C), Avance (D)". */

@@ -103,7 +103,8 @@ public final class Mapping {
 
     public List<Question> questions(MappedSheet sheet) {
         return questions.computeIfAbsent(
-                sheet, it -> Stream.concat(schema.questions(it).stream(), it.conventionQuestions())
+                sheet, it -> Stream.of(it.columnQuestions(), schema.questions(it).stream(), it.conventionQuestions())
+                        .flatMap(questions -> questions)
                         .toList());
     }
 

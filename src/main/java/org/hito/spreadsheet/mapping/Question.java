@@ -2,6 +2,7 @@ package org.hito.spreadsheet.mapping;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,12 @@ public record Question(
 
     public boolean open() {
         return chosen().isEmpty();
+    }
+
+    /** Whether the answer says how all values of a column are written, and not what to import. */
+    public boolean aboutNotation() {
+        return Stream.of(Answers.DECIMAL, Answers.DATE_ORDER, Answers.PERIOD_KIND)
+                .anyMatch(key::startsWith);
     }
 
     /** The warning for a caller who has not answered. */

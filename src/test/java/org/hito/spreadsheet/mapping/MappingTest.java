@@ -13,6 +13,7 @@ import org.hito.form.typed.DecimalSign;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.upload.ImportOptions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,44 @@ class MappingTest {
         Mapping corrected = mapping.with(Answers.NONE.with("column.B", ""));
         assertThat(corrected.settled()).isTrue();
         assertThat(first(corrected, "price")).isEqualByComparingTo("2");
+    }
+
+    @Test
+    void asksWhichOfTwoColumnsHoldsAField() {
+        Mapping mapping = withRivalNames("name;firm;copy;blank\nAna;Redes;Ana;");
+
+        assertThat(mapping.sheet().columns("name")).containsExactly(0);
+        assertThat(mapping.remarks()).first().satisfies(it -> {
+            assertThat(it.code()).isEqualTo("COLUMN_ASSUMED");
+            assertThat(it.question()).isEqualTo("columnFor.name");
+            assertThat(it.options()).containsExactly("A", "B");
+        });
+        Answers page = Answers.NONE.with("column.A", "name").with("column.B", "");
+        assertThat(mapping.with(page).settled()).isFalse();
+        assertThat(mapping.with(page.with("columnFor.name", "ASSIGNED")).settled()).isTrue();
+        for (Answers answers : List.of(
+                page.with("columnFor.name", "B"),
+                Answers.NONE.with("column.A", "").with("column.B", "name"),
+                Answers.NONE.withColumns(List.of("", "name")))) {
+            assertThat(mapping.with(answers).settled()).isTrue();
+            assertThat(mapping.with(answers).sheet().columns("name")).containsExactly(1);
+        }
+        assertThat(withRivalNames("name;firm;copy;blank\nAna;ANA;Ana;").settled()).isTrue();
+    }
+
+    private static Mapping withRivalNames(String text) {
+        ImportSchema schema = new ImportSchema() {
+            @Override
+            public List<ImportTarget> targets() {
+                return List.of(SALES);
+            }
+
+            @Override
+            public List<ColumnChoice> columnChoices(ImportTarget target, Sheet sheet, List<@Nullable String> proposed) {
+                return List.of(ColumnChoice.between("name", List.of(0, 1, 2, 3)));
+            }
+        };
+        return Mapping.of(schema, List.of(new SheetReader().paste(text)), Answers.NONE);
     }
 
     @Test

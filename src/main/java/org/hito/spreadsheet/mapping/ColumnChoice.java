@@ -1,0 +1,16 @@
+package org.hito.spreadsheet.mapping;
+
+import java.util.List;
+
+/**
+ * Columns that could each hold a field. Pages ask which one does. The API uses the proposed one, and warns.
+ *
+ * @param candidates each is one column, or several that hold the field together, such as year and month
+ */
+public record ColumnChoice(String field, List<List<Integer>> candidates) {
+
+    /** @param columns counted from 0; with fewer than two there is no question */
+    public static ColumnChoice between(String field, List<Integer> columns) {
+        return new ColumnChoice(field, columns.stream().map(List::of).toList());
+    }
+}
