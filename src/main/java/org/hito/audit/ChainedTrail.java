@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.WeakHashMap;
 import org.hito.audit.HeadLog.Step;
 import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
@@ -81,6 +82,11 @@ class ChainedTrail implements Trail, Trail.EngineHistory {
         }
     }
 
+    private record Mark(int entries, int written, int lastRows, Map<String, Step> reached, List<EngineRow> unattached) {
+
+        static final Mark START = new Mark(0, 0, 0, Map.of(), List.of());
+    }
+
     /** Ordered last, so that what other synchronisations record before commit is still taken. */
     private class Collector implements TransactionSynchronization {
 
@@ -90,6 +96,12 @@ class ChainedTrail implements Trail, Trail.EngineHistory {
         /** Rows that wait for an entry. */
         private final List<EngineRow> unattached = new ArrayList<>();
 
+        /** The state at each savepoint of a nested transaction. */
+        private final Map<Object, Mark> marks = new WeakHashMap<>();
+
+        /** How many of the entries are in the database. */
+        private int written;
+
         void add(Pending entry) {
             entry.engine.addAll(unattached);
             unattached.clear();
@@ -97,12 +109,35 @@ class ChainedTrail implements Trail, Trail.EngineHistory {
         }
 
         void attach(EngineRow row) {
-            (entries.isEmpty() ? unattached : entries.get(entries.size() - 1).engine).add(row);
+            (entries.size() == written ? unattached : entries.get(entries.size() - 1).engine).add(row);
         }
 
         void write() {
-            writer.append(entries).forEach(it -> reached.merge(it.stream(), it, Step::and));
-            entries.clear();
+            writer.append(entries.subList(written, entries.size()))
+                    .forEach(it -> reached.merge(it.stream(), it, Step::and));
+            written = entries.size();
+        }
+
+        @Override
+        public void savepoint(Object savepoint) {
+            marks.put(savepoint, new Mark(entries.size(), written, lastRows().size(), Map.copyOf(reached), List.copyOf(unattached)));
+        }
+
+        /** Forgets what was recorded since. A savepoint without a mark is older than this collector. */
+        @Override
+        public void savepointRollback(Object savepoint) {
+            Mark mark = marks.getOrDefault(savepoint, Mark.START);
+            entries.subList(mark.entries, entries.size()).clear();
+            lastRows().subList(mark.lastRows, lastRows().size()).clear();
+            written = mark.written;
+            reached.clear();
+            reached.putAll(mark.reached);
+            unattached.clear();
+            unattached.addAll(mark.unattached);
+        }
+
+        private List<EngineRow> lastRows() {
+            return entries.isEmpty() ? new ArrayList<>() : entries.get(entries.size() - 1).engine;
         }
 
         @Override
