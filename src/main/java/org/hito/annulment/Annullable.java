@@ -1,5 +1,6 @@
 package org.hito.annulment;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.audit.ChangeLog;
@@ -59,6 +60,11 @@ public interface Annullable<R> {
 
     /** Throws {@link DependentRecords} if other records depend on this one. Otherwise it calls {@link Annulments#add}. */
     void annul(R record, String grounds);
+
+    /** The parts of an annulled record that stayed. */
+    default List<KeptRecord> kept(R record) {
+        return List.of();
+    }
 
     /** The page to show after an annulment. */
     default String list(R record) {

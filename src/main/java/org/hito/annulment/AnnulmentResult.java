@@ -2,6 +2,7 @@ package org.hito.annulment;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Instant;
+import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * An {@link Annulment}, or the request for one.
  *
  * @param councilItem present only if the council was asked. The record then stays until the council approves
+ * @param kept present only for an import of which records stay; at most 200
  */
 public record AnnulmentResult(
         String type,
@@ -19,9 +21,9 @@ public record AnnulmentResult(
         @Nullable UUID replacedBy,
         UUID person,
         Instant at,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID councilItem) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID councilItem, @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<KeptRecord> kept) {
 
-    static AnnulmentResult of(Annulment it) {
+    static AnnulmentResult of(Annulment it, List<KeptRecord> kept) {
         return new AnnulmentResult(
                 it.type(),
                 it.id(),
@@ -30,7 +32,6 @@ public record AnnulmentResult(
                 it.grounds(),
                 it.replacedBy(),
                 it.person(),
-                it.at(),
-                null);
+                it.at(), null, kept);
     }
 }

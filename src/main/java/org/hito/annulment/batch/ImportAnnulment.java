@@ -1,0 +1,169 @@
+package org.hito.annulment.batch;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.annulment.Annullable;
+import org.hito.annulment.Annulments;
+import org.hito.annulment.AnyRecords;
+import org.hito.annulment.KeptRecord;
+import org.hito.audit.TrailEntry;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.platform.web.Moments;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Annuls an import as a whole, in one transaction. Records that somebody has changed or used since stay, and are listed. */
+@Component
+public class ImportAnnulment implements Annullable<ImportBatch> {
+
+    private static final int MAX_KEPT_LISTED = 200;
+
+    private final ImportBatches batches;
+    private final ObjectProvider<ImportKind> kinds;
+    private final ObjectProvider<ImportReversal> reversals;
+    private final ObjectProvider<ImportApproval> approvals;
+    private final UnchangedRecords unchanged;
+    private final AnyRecords records;
+    private final Annulments annulments;
+    private final Moments moments;
+    private final MessageSource texts;
+
+    ImportAnnulment(ImportBatches batches, ObjectProvider<ImportKind> kinds, ObjectProvider<ImportReversal> reversals, ObjectProvider<ImportApproval> approvals, UnchangedRecords unchanged, AnyRecords records, Annulments annulments, Moments moments, MessageSource texts) {
+        this.batches = batches;
+        this.kinds = kinds;
+        this.reversals = reversals;
+        this.approvals = approvals;
+        this.unchanged = unchanged;
+        this.records = records;
+        this.annulments = annulments;
+        this.moments = moments;
+        this.texts = texts;
+    }
+
+    @Override
+    public String type() {
+        return ImportBatch.TYPE;
+    }
+
+    @Override
+    public ImportBatch find(UUID id) {
+        return batches.find(id)
+                .filter(it -> kind(it).readable().test(it))
+                .orElseThrow(() -> new NotFound("problem.not-found"));
+    }
+
+    @Override
+    public ImportBatch lock(UUID id) {
+        ImportBatch batch = find(id);
+        batches.lock(id);
+        return batch;
+    }
+
+    @Override
+    public String title(ImportBatch batch) {
+        return Stream.of(text("import.kind." + batch.kind()), batch.fileName(), moments.day(batch.at()))
+                .filter(it -> !it.isEmpty())
+                .collect(Collectors.joining(" · "));
+    }
+
+    @Override
+    public String page(ImportBatch batch) {
+        return batch.page();
+    }
+
+    @Override
+    public String pagePattern() {
+        return "/confirmed-imports/{id}";
+    }
+
+    public String uploadPath(ImportBatch batch) {
+        return kind(batch).uploadPath().apply(batch);
+    }
+
+    @Override
+    public Permission permission(ImportBatch batch) {
+        return kind(batch).permission().apply(batch);
+    }
+
+    @Override
+    public Optional<String> warning(ImportBatch batch) {
+        return approval(batch).map(it -> "import.needs-council");
+    }
+
+    @Override
+    public Optional<UUID> askCouncil(ImportBatch batch, String grounds) {
+        return approval(batch).map(it -> it.ask(batch, grounds));
+    }
+
+    private Optional<ImportApproval> approval(ImportBatch batch) {
+        return approvals.stream().filter(it -> it.isNeeded(batch)).findFirst();
+    }
+
+    @Override
+    public void annul(ImportBatch batch, String grounds) {
+        approvals.forEach(it -> it.beforeAnnulment(batch, grounds));
+        List<ImportItem> items = batches.lastFirst(batch.id());
+        int kept = 0;
+        int from = 0;
+        while (from < items.size()) {
+            String type = items.get(from).type();
+            int to = from;
+            while (to < items.size() && items.get(to).type().equals(type)) {
+                to++;
+            }
+            kept += reverse(batch, type, items.subList(from, to), grounds);
+            from = to;
+        }
+        batches.forgetReplacedValues(batch.id());
+        TrailEntry entry = ImportBatchRecords.entry(ImportBatchRecords.ANNULLED, batch)
+                .with("reversed", items.size() - kept)
+                .with("kept", kept);
+        annulments.add(type(), batch.id(), grounds, null, entry);
+    }
+
+    /** Returns how many records stay. */
+    private int reverse(ImportBatch batch, String type, List<ImportItem> items, String grounds) {
+        Map<UUID, KeptReason> kept =
+                reversal(type).map(it -> it.reverse(items, grounds)).orElseGet(() -> unchanged.annul(items, grounds));
+        if (!kept.isEmpty()) {
+            batches.keep(batch.id(), type, kept);
+        }
+        return kept.size();
+    }
+
+    @Override
+    public List<KeptRecord> kept(ImportBatch batch) {
+        return batches.kept(batch.id(), MAX_KEPT_LISTED).stream()
+                .map(it -> {
+                    ImportReversal.Link link = link(it.type(), it.record())
+                            .orElseGet(() -> new ImportReversal.Link(text("record-type." + it.type()), batch.page()));
+                    return new KeptRecord(it.type(), it.record(), link.title(), link.path(), it.kept().name());
+                })
+                .toList();
+    }
+
+    private Optional<ImportReversal.Link> link(String type, UUID id) {
+        return reversal(type)
+                .flatMap(it -> it.link(id))
+                .or(() -> records.find(type, id).map(it -> new ImportReversal.Link(it.title(), it.page())));
+    }
+
+    private Optional<ImportReversal> reversal(String type) {
+        return reversals.stream().filter(it -> it.type().equals(type)).findFirst();
+    }
+
+    private ImportKind kind(ImportBatch batch) {
+        return kinds.stream().filter(it -> it.name().equals(batch.kind())).findFirst().orElseThrow();
+    }
+
+    private String text(String key) {
+        return texts.getMessage(key, null, LocaleContextHolder.getLocale());
+    }
+}

@@ -1,0 +1,34 @@
+package org.hito.annulment.batch;
+
+import java.time.Instant;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A confirmed import.
+ *
+ * @param kind the name of its {@link ImportKind}
+ * @param initiative null if its records belong to the whole community
+ * @param fileName empty for pasted text
+ */
+public record ImportBatch(
+        UUID id, String kind, @Nullable UUID initiative, String fileName, UUID person, Instant at) {
+
+    /** The record type in the API. */
+    public static final String TYPE = "import";
+
+    /** For a kind whose imports always belong to an initiative. */
+    public UUID owner() {
+        return Objects.requireNonNull(initiative);
+    }
+
+    public String page() {
+        return "/confirmed-imports/" + id;
+    }
+
+    AuditStream stream() {
+        return initiative == null ? AuditStream.SYSTEM : AuditStream.initiative(initiative);
+    }
+}

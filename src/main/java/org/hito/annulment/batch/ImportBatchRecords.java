@@ -1,0 +1,47 @@
+package org.hito.annulment.batch;
+
+import java.util.List;
+import org.hito.annulment.Annulments;
+import org.hito.audit.TrailEntry;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.TrailedRows;
+import org.springframework.stereotype.Component;
+
+/** Declares confirmed imports. */
+@Component
+class ImportBatchRecords implements RecordDeclaration {
+
+    static final String CONFIRMED = "import.confirmed";
+    static final String ANNULLED = "import.annulled";
+
+    private static final String BATCH = "batch";
+    private static final String PAGE = "/confirmed-imports/{id}";
+
+    private final TrailedRows rows;
+
+    ImportBatchRecords(TrailedRows rows) {
+        this.rows = rows;
+    }
+
+    static TrailEntry entry(String event, ImportBatch batch) {
+        return TrailEntry.of(batch.stream(), event)
+                .with(BATCH, batch.id().toString())
+                .with("importKind", batch.kind())
+                .with("file", batch.fileName());
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        String batches = "SELECT id, id AS page FROM import_batch";
+        return List.of(RecordType.of(ImportBatch.TYPE, "import_batch")
+                .parts("import_item")
+                .readableBy(ReadRule.TEAM)
+                .events(CONFIRMED, ANNULLED)
+                .notCompared(
+                        "the list of the records that an import stored",
+                        "It only guides an annulment. The records and their annulments are compared.")
+                .comparedBy(() -> List.of(Annulments.comparison(rows, ImportBatch.TYPE, ANNULLED, PAGE, BATCH, batches))));
+    }
+}

@@ -1,0 +1,33 @@
+package org.hito.annulment.batch;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.annulment.Annullable;
+
+/**
+ * Reverses the imported items of one type. A type needs such a bean if it replaces values, has no {@link Annullable}, or comes in such
+ * numbers that it must be annulled in bulk. All others get {@link UnchangedRecords}.
+ */
+public interface ImportReversal {
+
+    /** A record as the page of an import names it. */
+    record Link(String title, String path) {}
+
+    /** Permanent. Its label is {@code record-type.<type>}. */
+    String type();
+
+    /**
+     * Annuls the created records and restores the replaced values. It skips records that are annulled already.
+     *
+     * @param items the last imported first
+     * @return the records that stay
+     */
+    Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds);
+
+    /** Names a record that stayed, if the current user may see it. A type with an {@link Annullable} need not. */
+    default Optional<Link> link(UUID record) {
+        return Optional.empty();
+    }
+}
