@@ -95,7 +95,8 @@ public final class AnyRecord {
         return typed.askCouncil(grounds);
     }
 
-    void annul(String grounds) {
+    /** Checks no permission, and asks no council. */
+    public void annul(String grounds) {
         typed.annul(grounds);
     }
 

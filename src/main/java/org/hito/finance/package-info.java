@@ -3,25 +3,7 @@
  * for every figure. Projects decide how much their gates release.
  */
 @ApplicationModule(
-        allowedDependencies = {
-            "annulment",
-            "audit",
-            "audit :: *",
-            "command",
-            "document",
-            "document :: *",
-            "form",
-            "form :: *",
-            "identity",
-            "identity :: *",
-            "initiative",
-            "organisation",
-            "organisation :: *",
-            "platform",
-            "spreadsheet :: *",
-            "workflow",
-            "workflow :: *"
-        })
+        allowedDependencies = {"annulment", "annulment :: batch", "audit", "audit :: *", "command", "document", "document :: *", "form", "form :: *", "identity", "identity :: *", "initiative", "organisation", "organisation :: *", "platform", "spreadsheet :: *", "workflow", "workflow :: *"})
 @Tables(
         owned = {
             "contribution*",

@@ -1,16 +1,24 @@
 package org.hito.register;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.annulment.Annulment;
 import org.hito.annulment.Annulments;
+import org.hito.annulment.DependentRecords;
+import org.hito.annulment.batch.KeptReason;
 import org.hito.audit.Amendable;
+import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
+import org.hito.audit.History;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.audit.record.Amendments;
@@ -47,6 +55,7 @@ class RowChanges {
     private final People people;
     private final TaskForms forms;
     private final Trail trail;
+    private final History history;
 
     RowChanges(
             RowStore store,
@@ -58,7 +67,7 @@ class RowChanges {
             TeamAccess team,
             People people,
             TaskForms forms,
-            Trail trail) {
+            Trail trail, History history) {
         this.store = store;
         this.removal = removal;
         this.amendments = amendments;
@@ -69,6 +78,7 @@ class RowChanges {
         this.people = people;
         this.forms = forms;
         this.trail = trail;
+        this.history = history;
     }
 
     /**
@@ -134,8 +144,8 @@ class RowChanges {
     }
 
     /** The row, whoever the current user is. */
-    StoredRow stored(String name, String described, UUID id) {
-        return store.find(amendments.get(name).records().table(), described, id).orElseThrow();
+    Optional<StoredRow> stored(String name, String described, UUID id) {
+        return store.find(amendments.get(name).records().table(), described, id);
     }
 
     void requireUnused(String name, Set<String> parts, StoredRow row) {
@@ -182,10 +192,39 @@ class RowChanges {
 
     void annul(String name, Set<String> parts, StoredRow row, String grounds) {
         Amendments.Declared declared = amendments.get(name);
-        Amendments.Snapshot before = amendments.snapshot(declared, row.stream(), row.id());
+        annul(declared, parts, row, amendments.snapshot(declared, row.stream(), row.id()), grounds);
+    }
+
+    /** Annuls the rows that were never corrected and that nothing refers to, and returns the others. All belong to one initiative. */
+    Map<UUID, KeptReason> annulUnchanged(String name, Set<String> parts, List<StoredRow> rows, String grounds, Runnable onRow) {
+        Amendments.Declared declared = amendments.get(name);
+        AuditStream stream = rows.get(0).stream();
+        Map<String, Amendments.Snapshot> snapshots = amendments.snapshots(declared, stream, rows.stream().map(StoredRow::id).toList());
+        Set<String> corrected = history.of(ChangeLog.of(stream, declared.records().corrected()), Integer.MAX_VALUE).stream()
+                .flatMap(it -> Stream.ofNullable(it.data()))
+                .map(it -> String.valueOf(it.get(Amendable.RECORD)))
+                .collect(Collectors.toSet());
+        Map<UUID, KeptReason> kept = new HashMap<>();
+        for (StoredRow row : rows) {
+            if (corrected.contains(row.id().toString())) {
+                kept.put(row.id(), KeptReason.CHANGED);
+            } else {
+                try {
+                    annul(declared, parts, row, Objects.requireNonNull(snapshots.get(row.id().toString())), grounds);
+                } catch (DependentRecords used) {
+                    kept.put(row.id(), KeptReason.USED);
+                }
+            }
+            onRow.run();
+        }
+        return kept;
+    }
+
+    /** Throws {@link DependentRecords} before it changes anything. */
+    private void annul(Amendments.Declared declared, Set<String> parts, StoredRow row, Amendments.Snapshot before, String grounds) {
         removal.remove(declared.records().table(), parts, row);
         TrailEntry entry = amendments.annulment(declared, row.stream(), row.id(), before);
-        annulments.add(name, row.id(), grounds, null, entry.with(Annulments.TITLE, title(row)));
+        annulments.add(declared.records().name(), row.id(), grounds, null, entry.with(Annulments.TITLE, title(row)));
     }
 
     /** A long text is cut between words, so that the erasure of a name still finds it whole. */

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.hito.annulment.batch.KeptReason;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.record.Searchable;
 import org.hito.form.FieldError;
@@ -353,7 +354,7 @@ public final class RowCorrections implements Correctable<StoredRow> {
 
     /** Applies a correction that the council has approved. The caller holds the lock, and no permission is checked. */
     public void correctApproved(UUID id, ObjectNode columns, String grounds) {
-        save(changes.get().stored(name, described(), id), columns, grounds, Map.of());
+        save(stored(id).orElseThrow(), columns, grounds, Map.of());
     }
 
     /** Returns false if nothing changed. */
@@ -398,7 +399,22 @@ public final class RowCorrections implements Correctable<StoredRow> {
 
     /** Applies an annulment that the council has approved. The caller holds the lock, and no permission is checked. */
     public void annulApproved(UUID id, String grounds) {
-        annul(changes.get().stored(name, described(), id), grounds);
+        annul(stored(id).orElseThrow(), grounds);
+    }
+
+    /** The row, whoever the current user is. Empty if it is annulled. */
+    public Optional<StoredRow> stored(UUID id) {
+        return changes.get().stored(name, described(), id);
+    }
+
+    /**
+     * Annuls the rows of an import that nobody has corrected or used, and returns the others. It checks no permission and calls no hook.
+     *
+     * @param rows of one initiative; the caller holds their locks
+     * @param onRow is called after each row
+     */
+    public Map<UUID, KeptReason> annulUnchanged(List<StoredRow> rows, String grounds, Runnable onRow) {
+        return rows.isEmpty() ? Map.of() : changes.get().annulUnchanged(name, parts, rows, grounds, onRow);
     }
 
     @Override

@@ -2,9 +2,11 @@ package org.hito.register;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.hito.annulment.AnyRecord;
 import org.hito.annulment.AnyRecords;
@@ -24,7 +26,7 @@ import org.springframework.stereotype.Component;
 
 /** Deletes a row with its parts, unless another record refers to one of them. It follows the foreign keys of the database. */
 @Component
-class RowRemoval {
+public class RowRemoval {
 
     /** A foreign key, seen from the table that it refers to. */
     record ForeignKey(String child, String childColumns, String parentColumns) {}
@@ -35,6 +37,7 @@ class RowRemoval {
     /** The rows to delete, and those that must not exist. */
     private record Plan(List<Selection> own, List<Selection> others) {}
 
+    private final Map<String, List<ForeignKey>> keys = new ConcurrentHashMap<>();
     private final JdbcClient jdbc;
     private final RecordTypes types;
     private final AnyRecords records;
@@ -53,16 +56,27 @@ class RowRemoval {
     void remove(String table, Set<String> parts, StoredRow row) {
         Plan plan = plan(table, parts);
         requireUnused(plan, row);
-        plan.own.forEach(it -> jdbc.sql("DELETE FROM %s WHERE %s".formatted(it.table, it.condition))
-                .param("id", row.id())
-                .update());
+        delete(plan, row.id());
+    }
+
+    /** Returns false, and deletes nothing, if rows outside the parts refer to the record. The caller logs the removal. */
+    public boolean removeIfUnused(String table, Set<String> parts, UUID id) {
+        if (isUsed(table, parts, id)) {
+            return false;
+        }
+        delete(plan(table, parts), id);
+        return true;
+    }
+
+    private void delete(Plan plan, UUID id) {
+        plan.own.forEach(it -> jdbc.sql("DELETE FROM %s WHERE %s".formatted(it.table, it.condition)).param("id", id).update());
     }
 
     void requireUnused(String table, Set<String> parts, StoredRow row) {
         requireUnused(plan(table, parts), row);
     }
 
-    boolean isUsed(String table, Set<String> parts, UUID id) {
+    public boolean isUsed(String table, Set<String> parts, UUID id) {
         return plan(table, parts).others.stream().anyMatch(it -> !ids(it, id).isEmpty());
     }
 
@@ -89,7 +103,7 @@ class RowRemoval {
     private void collect(Selection rows, Set<String> parts, List<Selection> own, List<Selection> others) {
         Set<String> remaining =
                 parts.stream().filter(it -> !it.equals(rows.table)).collect(Collectors.toSet());
-        for (ForeignKey key : keysTo(rows.table)) {
+        for (ForeignKey key : keys.computeIfAbsent(rows.table, this::keysTo)) {
             Selection children = new Selection(
                     key.child,
                     "(%s) IN (SELECT %s FROM %s WHERE %s)"

@@ -1,17 +1,6 @@
 /** Stores, shows, corrects and annuls plain records. A module declares each kind with a {@code Register} bean. */
 @ApplicationModule(
-        allowedDependencies = {
-            "annulment",
-            "audit",
-            "audit :: *",
-            "command",
-            "document",
-            "form",
-            "identity",
-            "initiative",
-            "platform",
-            "workflow :: *"
-        })
+        allowedDependencies = {"annulment", "annulment :: batch", "audit", "audit :: *", "command", "document", "form", "identity", "initiative", "platform", "workflow :: *"})
 @ApiTag(ApiSubject.CORRECTIONS)
 @NullMarked
 package org.hito.register;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import org.hito.annulment.Annullable;
+import java.util.function.Consumer;
 import org.hito.annulment.Annulment;
 import org.hito.annulment.Annulments;
 import org.hito.annulment.AnyRecord;
@@ -35,23 +35,17 @@ public class UnchangedRecords {
 
     /** See {@link ImportReversal#reverse}. */
     public Map<UUID, KeptReason> annul(List<ImportItem> items, String grounds) {
-        return annul(items, new AnyRecord.Action<>() {
-            @Override
-            public <R> Boolean on(Annullable<R> type, R record) {
-                type.annul(record, grounds);
-                return true;
-            }
-        });
+        return annul(items, record -> record.annul(grounds));
     }
 
     /** The same with another way to annul each record, such as one that sends no notification. */
-    public Map<UUID, KeptReason> annul(List<ImportItem> items, AnyRecord.Action<Boolean> annulment) {
+    public Map<UUID, KeptReason> annul(List<ImportItem> items, Consumer<AnyRecord> annulment) {
         Map<UUID, KeptReason> kept = new HashMap<>();
         items.forEach(item -> annul(item, annulment).ifPresent(reason -> kept.put(item.record(), reason)));
         return kept;
     }
 
-    private Optional<KeptReason> annul(ImportItem item, AnyRecord.Action<Boolean> annulment) {
+    private Optional<KeptReason> annul(ImportItem item, Consumer<AnyRecord> annulment) {
         Optional<Annulment> earlier = annulments.find(item.type(), item.record());
         if (earlier.isPresent()) {
             return isReplaced(earlier.get()) ? Optional.of(KeptReason.CHANGED) : Optional.empty();
@@ -63,7 +57,7 @@ public class UnchangedRecords {
                     return Optional.of(KeptReason.CHANGED);
                 }
                 records.permission(record).require();
-                record.apply(annulment);
+                annulment.accept(record);
                 return Optional.<KeptReason>empty();
             });
         } catch (DependentRecords used) {

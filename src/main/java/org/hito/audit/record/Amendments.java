@@ -1,11 +1,14 @@
 package org.hito.audit.record;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -29,6 +32,11 @@ public class Amendments {
         private final Map<String, List<@Nullable Object>> values = new LinkedHashMap<>();
 
         private Snapshot() {}
+
+        private void add(Comparison comparison, Comparison.Row row) {
+            Stream.concat(comparison.ids().stream(), comparison.fields().stream())
+                    .forEach(field -> values.computeIfAbsent(field, it -> new ArrayList<>()).add(row.values().get(field)));
+        }
 
         private List<@Nullable Object> of(String field) {
             return values.getOrDefault(field, List.of());
@@ -68,18 +76,23 @@ public class Amendments {
     }
 
     public Snapshot snapshot(Declared declared, AuditStream stream, UUID id) {
-        Snapshot snapshot = new Snapshot();
+        return Objects.requireNonNull(snapshots(declared, stream, List.of(id)).get(id.toString()));
+    }
+
+    /** The snapshots of several records of one stream by their ids, which costs as much as one. */
+    public Map<String, Snapshot> snapshots(Declared declared, AuditStream stream, Collection<UUID> ids) {
+        Map<String, Snapshot> snapshots = new HashMap<>();
+        ids.forEach(it -> snapshots.put(it.toString(), new Snapshot()));
         for (Comparison comparison : comparisons.of(declared.type())) {
             for (Comparison.Row row : comparison.rows().of(Set.of(stream))) {
-                if (row.values().containsValue(id.toString())) {
-                    Stream.concat(comparison.ids().stream(), comparison.fields().stream())
-                            .forEach(field -> snapshot.values
-                                    .computeIfAbsent(field, it -> new ArrayList<>())
-                                    .add(row.values().get(field)));
-                }
+                row.values().values().stream()
+                        .distinct()
+                        .map(snapshots::get)
+                        .filter(Objects::nonNull)
+                        .forEach(it -> it.add(comparison, row));
             }
         }
-        return snapshot;
+        return snapshots;
     }
 
     /** The entry has the values that the record had. */

@@ -17,7 +17,6 @@ import org.hito.platform.PlainName;
 import org.hito.platform.TooLarge;
 import org.hito.platform.web.Csv;
 import org.hito.spreadsheet.mapping.MappedSheet;
-import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.mapping.RowRanges;
@@ -28,6 +27,7 @@ import org.hito.spreadsheet.value.NumberColumn;
 import org.hito.spreadsheet.value.Reading;
 import org.hito.spreadsheet.value.ValueError;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
 
 /** Reads the rows of a mapped accounting file. It uses no database. */
 final class AccountingFile {
@@ -59,11 +59,11 @@ final class AccountingFile {
     private final SortedMap<Integer, Message> problems = new TreeMap<>();
     private final List<Integer> leftOut = new ArrayList<>();
 
-    /** @param defaultConcept for rows without a concept */
-    AccountingFile(Mapping mapping, String defaultConcept) {
-        this.sheet = mapping.sheet();
-        this.schema = (AccountingSchema) mapping.schema();
-        this.defaultConcept = defaultConcept;
+    
+    AccountingFile(MappedSheet sheet, AccountingSchema schema, MessageSource texts) {
+this.sheet = sheet;
+this.schema = schema;
+        this.defaultConcept = Message.of("accounting.default-concept").in(texts);
         sheet.sheet().mustHaveLines();
         if (sheet.sheet().lines().size() > MAX_ROWS) {
             throw new TooLarge("problem.accounting-rows", MAX_ROWS);

@@ -18,7 +18,6 @@ import org.hito.platform.NotFound;
 import org.hito.platform.TaxId;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportSchema;
-import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.spreadsheet.upload.Importer;
 import org.hito.spreadsheet.upload.Imports;
@@ -32,7 +31,9 @@ import org.springframework.stereotype.Component;
 @Component
 public class AccountingImporter implements Importer {
 
-    private static final String NOT_FOUND = "problem.import-not-found";
+    static final String NAME = "accounting";
+
+private static final String NOT_FOUND = "problem.import-not-found";
 
     private final Imports imports;
     private final Contributions contributions;
@@ -61,7 +62,7 @@ public class AccountingImporter implements Importer {
 
     @Override
     public String name() {
-        return "accounting";
+        return NAME;
     }
 
     /** The initiative, if the current user may import into it. */
@@ -114,10 +115,10 @@ public class AccountingImporter implements Importer {
     static AccountingFile read(Upload upload, MessageSource texts) {
         upload.mapping().requireValid(texts);
         return new AccountingFile(
-                upload.mapping(), Message.of("accounting.default-concept").in(texts));
+                upload.mapping().sheet(), (AccountingSchema) upload.mapping().schema(), texts);
     }
 
-    private Sources sources(UUID initiative) {
+    Sources sources(UUID initiative) {
         Map<UUID, String> references = projects.owner().references(initiative);
         Map<UUID, Sources.Project> known = new HashMap<>();
         projects.of(initiative)

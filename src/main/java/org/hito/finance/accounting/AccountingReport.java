@@ -1,5 +1,7 @@
 package org.hito.finance.accounting;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import java.util.UUID;
 import org.hito.platform.ApiWarning;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param added the number of entries that were recorded; 0 in a preview
  * @param rows in the order of the file
  * @param missing the entries that the file lacks, within its dates and of the kinds that it contains
+ * @param batch the id with which the import is annulled; absent if nothing was recorded
  */
 public record AccountingReport(
         UUID id,
@@ -21,7 +24,7 @@ public record AccountingReport(
         int added,
         List<ReportedRow> rows,
         List<LedgerSide> missing,
-        List<ImportWarning> warnings) {
+        List<ImportWarning> warnings, @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID batch) {
 
     public enum RowOutcome {
         NEW,

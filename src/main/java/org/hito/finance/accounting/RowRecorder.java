@@ -3,9 +3,13 @@ package org.hito.finance.accounting;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.finance.accounting.AccountingReport.RowOutcome;
+import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.ProjectsFunded;
 import org.hito.finance.contribution.RecordReceipt;
 import org.hito.finance.contribution.SpendContribution;
@@ -13,15 +17,12 @@ import org.hito.finance.ledger.Movement;
 import org.hito.platform.Doubts;
 import org.hito.platform.InvalidData;
 import org.hito.platform.ProblemException;
-import org.hito.platform.ReadOnce;
+import org.hito.platform.Savepoints;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
-import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.TransactionDefinition;
-import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -43,26 +44,29 @@ class RowRecorder {
     private final FormCommands commands;
     private final ProjectsFunded projects;
     private final MessageSource texts;
-    private final TransactionTemplate savepoint;
+    private final Savepoints savepoints;
+    private final Contributions contributions;
 
     RowRecorder(
             FormCommands commands,
             ProjectsFunded projects,
             MessageSource texts,
-            PlatformTransactionManager transactions) {
+            Savepoints savepoints, Contributions contributions) {
         this.commands = commands;
         this.projects = projects;
         this.texts = texts;
-        this.savepoint = new TransactionTemplate(transactions);
-        savepoint.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+        this.savepoints = savepoints;
+        this.contributions = contributions;
     }
 
-    /** A refused row leaves the surrounding transaction usable. */
-    ReportedRow record(AccountingRow row) {
-        // A preview is a GET request, whose reads are cached.
-        ReadOnce.clear();
+    /**
+ * A refused row leaves the surrounding transaction usable.
+ *
+ * @param onEntry receives the id of the new entry
+ */
+ReportedRow record(AccountingRow row, Consumer<UUID> onEntry) {
         try {
-            savepoint.executeWithoutResult(status -> submit(row));
+            onEntry.accept(savepoints.run(() -> submit(row)));
             return new ReportedRow(row.number(), RowOutcome.NEW, row.values(), null, List.of(), null, Doubts.take());
         } catch (ProblemException refusal) {
             Doubts.take();
@@ -71,7 +75,7 @@ class RowRecorder {
         }
     }
 
-    private void submit(AccountingRow row) {
+    private UUID submit(AccountingRow row) {
         EntryValues values = row.values();
         ObjectNode data = JsonNodeFactory.instance
                 .objectNode()
@@ -86,12 +90,14 @@ class RowRecorder {
         ExpenseCategory category = row.category();
         if (category != null) {
             data.put("spentOn", day).put("purpose", category.name());
-            projects.owner().recordExpense(Objects.requireNonNull(values.project()), data);
-        } else if (values.kind() == Movement.Kind.RECEIVED) {
-            commands.submit(RecordReceipt.class, values.contribution(), data.put("day", day));
-        } else {
-            commands.submit(SpendContribution.class, values.contribution(), data.put("day", day));
+            return projects.owner().recordExpense(Objects.requireNonNull(values.project()), data);
         }
+        UUID contribution = Objects.requireNonNull(values.contribution());
+        // The commands return the contribution, and not its new entry.
+projects.lock(values.project());
+Set<UUID> before = contributions.lockMovements(contribution);
+        commands.submit(values.kind() == Movement.Kind.RECEIVED ? RecordReceipt.class : SpendContribution.class, contribution, data.put("day", day));
+        return contributions.lockMovements(contribution).stream().filter(it -> !before.contains(it)).findFirst().orElseThrow();
     }
 
     private String reason(ProblemException refusal) {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
 import org.hito.finance.ledger.Movement;
 import org.hito.finance.period.MoneyChanges;
 import org.hito.platform.CommunityCalendar;
@@ -91,6 +92,13 @@ public class Contributions {
     /** What came in and what was spent of it, in its order. */
     public List<Movement> movements(UUID contribution) {
         return movements.of(contribution);
+    }
+
+    /** The ids of its receipts and expenses. Nobody else can add one until the transaction ends. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Set<UUID> lockMovements(UUID contribution) {
+        table.locked(contribution);
+        return movements.of(contribution).stream().map(Movement::id).collect(Collectors.toSet());
     }
 
     /**

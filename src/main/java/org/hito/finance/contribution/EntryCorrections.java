@@ -168,6 +168,12 @@ class EntryCorrections implements Correctable<LedgerEntry> {
 
     @Override
     public void annul(LedgerEntry entry, String grounds) {
+        annulSilently(entry, grounds);
+        director.changed(entry.initiative(), false, title(entry), entry.page());
+    }
+
+    /** Does not notify the director. */
+    void annulSilently(LedgerEntry entry, String grounds) {
         Contribution contribution = contributionOf(entry);
         limits.check(entry, contribution, BigDecimal.ZERO);
         changes.announce(entry.initiative(), grounds, entry.day());
@@ -190,6 +196,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         Movement next = movements.movement(entry.kind(), source, values.movement());
         changes.announce(entry.initiative(), grounds, entry.day(), next.day());
         annul(entry, contribution, grounds, next.id());
+director.changed(entry.initiative(), true, title(entry), entry.page());
         boolean doubtful = !Collections.disjoint(changed, DOUBTFUL);
         if (contribution == null) {
             Spending expense = Spending.of(source, next, values.purpose(), null);
@@ -223,7 +230,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         TrailEntry logged =
                 contribution == null ? ProjectExpenses.annulled(entry) : trail.annulled(contribution, entry);
         annulments.add(type(), entry.id(), grounds, replacedBy, logged);
-        director.changed(entry.initiative(), replacedBy != null, title(entry), entry.page());
+        
     }
 
     private @Nullable Contribution contributionOf(LedgerEntry entry) {

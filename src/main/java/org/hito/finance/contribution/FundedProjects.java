@@ -28,7 +28,7 @@ public interface FundedProjects {
     Map<UUID, String> references(UUID initiative);
 
     /** Runs the command {@code record-spending} with these answers, as the current user. */
-    void recordExpense(UUID project, ObjectNode answers);
+    UUID recordExpense(UUID project, ObjectNode answers);
 
     boolean knows(UUID project);
 

@@ -39,7 +39,7 @@ public class ProjectsFunded {
         return names;
     }
 
-    void lock(@Nullable UUID project) {
+    public void lock(@Nullable UUID project) {
         who(project).ifPresent(it -> it.lock(Objects.requireNonNull(project)));
     }
 

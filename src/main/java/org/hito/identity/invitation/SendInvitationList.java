@@ -1,8 +1,11 @@
 package org.hito.identity.invitation;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import org.hito.annulment.batch.ImportBatches;
+import org.hito.annulment.batch.ImportItem;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.SubjectLoader;
@@ -34,25 +37,28 @@ public class SendInvitationList
     /** @param language of the mails: es or en */
     public record Mailing(UUID list, String language) {}
 
-    public record InvitedOfList(String displayName, PersonInvitations.Sent sent) {}
+    /** @param batch the id with which the import of the whole list is annulled */
+    public record InvitedOfList(String displayName, PersonInvitations.Sent sent, @JsonProperty("import") UUID batch) {}
 
     private final PeopleImporter lists;
     private final UploadStore uploads;
     private final ImportProgress progress;
     private final PersonInvitations invitations;
     private final People people;
+    private final ImportBatches batches;
 
     SendInvitationList(
             PeopleImporter lists,
             UploadStore uploads,
             ImportProgress progress,
             PersonInvitations invitations,
-            People people) {
+            People people, ImportBatches batches) {
         this.lists = lists;
         this.uploads = uploads;
         this.progress = progress;
         this.invitations = invitations;
         this.people = people;
+        this.batches = batches;
     }
 
     @Override
@@ -83,6 +89,7 @@ public class SendInvitationList
         }
         try (ImportProgress.Task task = progress.track(upload.fileName())) {
             task.expect(ready.size());
+UUID batch = batches.open(InvitationReversal.KIND, null, upload.fileName()).id();
             List<InvitedOfList> invited = new ArrayList<>();
             for (PeopleList.ListedPerson person : ready) {
                 invited.add(new InvitedOfList(
@@ -92,10 +99,11 @@ public class SendInvitationList
                                 person.email(),
                                 person.roles(),
                                 person.seat() == null ? null : person.seat().id(),
-                                mailing.language))));
+                                mailing.language)), batch));
                 task.advance(1);
             }
-            return invited;
+            batches.add(batch, invited.stream().map(it -> ImportItem.created(InvitationReversal.TYPE, it.sent().person())).toList());
+return invited;
         }
     }
 }

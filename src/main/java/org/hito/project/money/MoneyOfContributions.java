@@ -87,8 +87,8 @@ class MoneyOfContributions implements FundedProjects {
     }
 
     @Override
-    public void recordExpense(UUID project, ObjectNode answers) {
-        commands.submit(RecordSpending.class, project, answers);
+    public UUID recordExpense(UUID project, ObjectNode answers) {
+        return commands.submit(RecordSpending.class, project, answers).id();
     }
 
     @Override

@@ -7,9 +7,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.hito.annulment.batch.ImportBatches;
+import org.hito.annulment.batch.ImportItem;
+import org.hito.annulment.batch.ImportKind;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
+import org.hito.initiative.TeamAccess;
 import org.hito.platform.CurrentActor;
 import org.hito.results.indicator.Indicator;
 import org.hito.results.measurement.FirmValue;
@@ -17,17 +21,23 @@ import org.hito.results.measurement.FirmValues;
 import org.hito.results.measurement.RecordMeasurement;
 import org.hito.results.measurement.RecordMeasurementForm;
 import org.hito.spreadsheet.upload.ImportProgress;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
 /** Stores checked values in batches, with their audit entries. */
 @Component
 class MeasurementWriter {
+
+    private static final String KIND = "measurements";
+
     private final RecordMeasurement record;
     private final FirmValues firms;
     private final ImportProgress progress;
     private final CurrentActor actor;
     private final Trail trail;
     private final Clock clock;
+    private final ImportBatches batches;
 
     MeasurementWriter(
             RecordMeasurement record,
@@ -35,44 +45,59 @@ class MeasurementWriter {
             ImportProgress progress,
             CurrentActor actor,
             Trail trail,
-            Clock clock) {
+            Clock clock, ImportBatches batches) {
         this.record = record;
         this.firms = firms;
         this.progress = progress;
         this.actor = actor;
         this.trail = trail;
         this.clock = clock;
+        this.batches = batches;
     }
 
-    /** Indicators are locked in the order of their ids, so that concurrent imports cannot deadlock. */
-    void write(List<CheckedValue> values) {
+    @Bean
+    static ImportKind measurementImports(TeamAccess team) {
+        return new ImportKind(KIND, it -> team.readsConfidential(it.owner()), it -> team.permission(it.owner()), it -> "/initiatives/" + it.owner() + "/results/lines");
+    }
+
+    /**
+     * Indicators are locked in the order of their ids, so that concurrent imports cannot deadlock.
+     *
+     * @return the id of the import; null if there is no value
+     */
+    @Nullable UUID write(TextImport source, List<CheckedValue> values) {
+        if (values.isEmpty()) {
+            return null;
+        }
+        UUID id = batches.open(KIND, source.initiative().id(), source.fileName()).id();
         Map<UUID, List<CheckedValue>> byIndicator = values.stream()
                 .collect(Collectors.groupingBy(it -> it.indicator().id(), TreeMap::new, Collectors.toList()));
-        try (ImportProgress.Task task = progress.track("")) {
+        try (ImportProgress.Task task = progress.track(source.fileName())) {
             task.expect(values.size());
-            byIndicator.forEach((id, same) -> {
+            byIndicator.forEach((indicator, same) -> {
                 task.inBatches(
                         same.stream()
                                 .filter(it -> it.firm() == null)
                                 .map(CheckedValue::measurement)
                                 .toList(),
-                        batch -> record.recordAll(id, batch));
-                writeFirms(
-                        same.get(0).indicator(),
+                        batch -> batches.add(id, record.recordAll(indicator, batch)));
+                writeFirms(id, same.get(0).indicator(),
                         same.stream()
                                 .filter(it -> it.firm() != null)
                                 .map(this::firmValue)
                                 .toList(),
                         task);
-            });
-        }
-    }
+});
+}
+return id;
+}
 
-    private void writeFirms(Indicator indicator, List<FirmValue> values, ImportProgress.Task task) {
+    private void writeFirms(UUID batch, Indicator indicator, List<FirmValue> values, ImportProgress.Task task) {
         if (values.isEmpty()) {
             return;
         }
         task.inBatches(values, firms::addAll);
+        batches.add(batch, values.stream().map(it -> ImportItem.created(FirmValues.TYPE, it.id())).toList());
         trail.record(TrailEntry.of(AuditStream.initiative(indicator.initiative()), "results.firms-measured")
                 .with("id", indicator.id().toString())
                 .with("indicator", indicator.name())

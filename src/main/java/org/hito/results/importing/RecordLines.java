@@ -2,9 +2,11 @@ package org.hito.results.importing;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
 import org.hito.command.ExtraKeys;
@@ -40,9 +42,12 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.SentLin
             @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
             implements ExtraKeys {}
 
-    /** @param recorded does not count values that were already stored or that the text repeats */
+    /**
+ * @param recorded does not count values that were already stored or that the text repeats
+ * @param batch the id with which the import is annulled; absent if nothing was recorded
+ */
     public record Recorded(
-            int recorded, @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<ImportWarning> warnings) {}
+            int recorded, @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<ImportWarning> warnings, @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID batch) {}
 
     private final MeasurementImporter importer;
     private final MeasurementWriter writer;
@@ -79,8 +84,8 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.SentLin
                         .distinct()
                         .toList());
         List<CheckedValue> ready = preview.ready();
-        writer.write(ready);
-        return new Recorded(ready.size(), preview.warnings(texts));
+        UUID batch = writer.write(subject, ready);
+        return new Recorded(ready.size(), preview.warnings(texts), batch);
     }
 
     private static Stream<FieldError> errorsByLine(CheckedValue value) {

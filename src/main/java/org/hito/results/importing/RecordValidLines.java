@@ -1,11 +1,14 @@
 package org.hito.results.importing;
 
 import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.CommandRoute;
@@ -38,8 +41,11 @@ public class RecordValidLines implements InputCommand<TextImport, RecordValidLin
             @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
             implements ExtraKeys {}
 
-    /** @param left the invalid lines below their headings; empty if all lines were recorded */
-    public record TakenIn(int recorded, String left, List<ImportWarning> warnings) {}
+    /**
+ * @param left the invalid lines below their headings; empty if all lines were recorded
+ * @param batch the id with which the import is annulled; absent if nothing was recorded
+ */
+    public record TakenIn(int recorded, String left, List<ImportWarning> warnings, @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID batch) {}
 
     private final MeasurementImporter importer;
     private final MeasurementWriter writer;
@@ -75,11 +81,11 @@ public class RecordValidLines implements InputCommand<TextImport, RecordValidLin
         List<CheckedValue> ready = preview.ready().stream()
                 .filter(it -> !invalidRows.contains(it.read().row()))
                 .toList();
-        writer.write(ready);
+        UUID batch = writer.write(subject, ready);
         return new TakenIn(
                 ready.size(),
                 invalidRows.isEmpty() ? "" : remainder(text, preview, invalidRows),
-                preview.warnings(texts));
+                preview.warnings(texts), batch);
     }
 
     /** The lines as they were sent, unless they would mean something else without the other lines. */

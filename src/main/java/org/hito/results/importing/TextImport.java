@@ -10,8 +10,16 @@ import org.hito.initiative.InitiativeLoader;
 import org.hito.spreadsheet.mapping.Answers;
 import org.springframework.stereotype.Component;
 
-/** The subject of the commands that record text: the initiative, and the query parameters that say how to read the text. */
-public record TextImport(Initiative initiative, Answers answers) {
+/**
+ * The subject of the commands that record text: the initiative, and the query parameters that say how to read the text.
+ *
+ * @param fileName of the upload from which a page made the text; otherwise empty
+ */
+public record TextImport(Initiative initiative, Answers answers, String fileName) {
+
+    /** The variable of the target in which a page passes the file name. */
+    public static final String FILE_NAME = "fileName";
+
 
     @Component
     static class Loader implements SubjectLoader<TextImport> {
@@ -30,7 +38,7 @@ public record TextImport(Initiative initiative, Answers answers) {
             for (String name : PARAMETERS) {
                 answers = answers.with(name, target.parameter(name));
             }
-            return new TextImport(initiatives.find(target), answers);
+            return new TextImport(initiatives.find(target), answers, target.text(FILE_NAME));
         }
 
         @Override

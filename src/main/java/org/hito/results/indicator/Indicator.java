@@ -50,9 +50,15 @@ public record Indicator(
      */
     public LocalDate due(@Nullable LocalDate measured, LocalDate followed) {
         Baseline baseline = baseline();
-        LocalDate since = measured != null
+        LocalDate since = measured != null && !precedesBaseline(measured)
                 ? measured
                 : baseline != null && baseline.on().isAfter(followed) ? baseline.on() : followed;
         return frequency.after(since);
+    }
+
+    /** Whether a value of that day is history, which affects neither the reading nor the date of the next measurement. */
+    public boolean precedesBaseline(LocalDate day) {
+        Baseline baseline = baseline();
+        return baseline != null && day.isBefore(baseline.on());
     }
 }

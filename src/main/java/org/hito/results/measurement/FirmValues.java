@@ -3,14 +3,22 @@ package org.hito.results.measurement;
 import java.sql.Timestamp;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import org.hito.annulment.batch.ImportItem;
+import org.hito.annulment.batch.ImportReversal;
+import org.hito.annulment.batch.KeptReason;
 import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** What was measured of single firms, for those who make groups of them; no page tells it firm by firm. */
 @Component
-public class FirmValues {
+public class FirmValues implements ImportReversal {
+
+    /** Their type among the items of an import. */
+    public static final String TYPE = "firm-value";
+
 
     private static final Rows<FirmValue> ROW = Rows.of(FirmValue.class);
 
@@ -66,5 +74,19 @@ public class FirmValues {
                                 })
                                 .toList())
                 .update();
+    }
+
+    @Override
+    public String type() {
+        return TYPE;
+    }
+
+    /** Nobody can change or use a single value, so all are deleted. The annulment of the import is their audit entry. */
+    @Override
+    public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
+        jdbc.sql("DELETE FROM results_firm_value WHERE id = ANY (?)")
+                .param(items.stream().map(ImportItem::record).toArray(UUID[]::new))
+                .update();
+        return Map.of();
     }
 }

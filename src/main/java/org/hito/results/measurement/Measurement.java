@@ -24,4 +24,8 @@ public record Measurement(
         List<String> evidence,
         UUID recordedBy,
         Instant recordedAt,
-        @Nullable UUID corrects) {}
+        @Nullable UUID corrects) {
+
+    /** The record type in the API. */
+    public static final String TYPE = "measurement";
+}

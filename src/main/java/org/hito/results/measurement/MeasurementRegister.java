@@ -59,7 +59,7 @@ class MeasurementRegister {
     @Bean
     RowCorrections measurementCorrectionRegister(Registers registers) {
         return registers
-                .corrections("measurement")
+                .corrections(Measurement.TYPE)
                 .ownedBy("(SELECT initiative FROM results_indicator WHERE id = it.indicator)")
                 .titledBy(
                         """

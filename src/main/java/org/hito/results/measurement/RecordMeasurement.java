@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import org.hito.annulment.batch.ImportItem;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
@@ -129,14 +130,16 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
         late.settled(id);
     }
 
-    /** Records a batch of validated measurements. The caller checks the permission. */
+    /** Records a batch of validated measurements, and returns them as items of their import. The caller checks the permission. */
     @Transactional(propagation = Propagation.MANDATORY)
-    public void recordAll(UUID id, List<RecordMeasurementForm> forms) {
+    public List<ImportItem> recordAll(UUID id, List<RecordMeasurementForm> forms) {
         Indicator indicator = indicators.locked(id);
-        measurements.addAll(
-                id,
-                forms.stream().map(it -> createAndLog(indicator, it, Map.of())).toList());
-        late.overtaken(id);
+        List<Measurement> made = forms.stream().map(it -> createAndLog(indicator, it, Map.of())).toList();
+        measurements.addAll(id, made);
+        if (made.stream().anyMatch(it -> !indicator.precedesBaseline(it.on()))) {
+            late.overtaken(id);
+        }
+        return made.stream().map(it -> ImportItem.created(Measurement.TYPE, it.id())).toList();
     }
 
     private Measurement keep(Indicator indicator, RecordMeasurementForm form, Map<String, String> evidence) {
@@ -183,6 +186,11 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
 
     public List<FieldError> wrong(Indicator indicator, RecordMeasurementForm form) {
         return wrong(indicator, form.day(), form.corrects());
+    }
+
+    /** An import also takes values from before the baseline, which are history. */
+    public List<FieldError> wrongInImport(LocalDate day) {
+        return calendar.ahead(day) ? List.of(FieldError.notAfter("day", calendar.today())) : List.of();
     }
 
     /** A series begins with its baseline, and nothing is measured before it happens. */

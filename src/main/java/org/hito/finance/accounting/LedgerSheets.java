@@ -1,0 +1,45 @@
+package org.hito.finance.accounting;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.annulment.batch.ImportItem;
+import org.hito.finance.accounting.AccountingReport.ReportedRow;
+import org.hito.spreadsheet.mapping.ImportSchema;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Lets a workbook with several sheets have one that is read like an accounting file. */
+@Component
+public class LedgerSheets {
+
+    /** @param rows in the order of the sheet */
+    public record Result(List<ReportedRow> rows, List<Remark> remarks, List<ImportItem> items) {}
+
+    private final AccountingImporter importer;
+    private final LedgerWriter writer;
+    private final MessageSource texts;
+
+    LedgerSheets(AccountingImporter importer, LedgerWriter writer, MessageSource texts) {
+        this.importer = importer;
+        this.writer = writer;
+        this.texts = texts;
+    }
+
+    /** The columns and questions. The sources of the rows are found only when they are recorded. */
+    public ImportSchema schema() {
+        return new AccountingSchema(texts, new Sources(List.of(), List.of()));
+    }
+
+    /** Records the rows that the ledger lacks, with the ordinary commands. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public Result record(UUID initiative, MappedSheet sheet, ImportProgress.Task task) {
+        AccountingFile file = new AccountingFile(sheet, new AccountingSchema(texts, importer.sources(initiative)), texts);
+        LedgerWriter.Written written = writer.write(initiative, file, task);
+        return new Result(written.rows(), file.remarks(), written.items());
+    }
+}

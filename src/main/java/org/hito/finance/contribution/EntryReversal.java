@@ -1,0 +1,59 @@
+package org.hito.finance.contribution;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.annulment.batch.ImportItem;
+import org.hito.annulment.batch.ImportReversal;
+import org.hito.annulment.batch.KeptReason;
+import org.hito.annulment.batch.UnchangedRecords;
+import org.hito.finance.ledger.LedgerEntry;
+import org.hito.finance.period.DirectorNotices;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+
+/** Annuls imported receipts and expenses. The director gets one notification, and not one for each. */
+@Component
+class EntryReversal implements ImportReversal {
+
+    private final UnchangedRecords unchanged;
+    private final EntryCorrections entries;
+    private final DirectorNotices director;
+    private final ImportProgress progress;
+    private final MessageSource texts;
+
+    EntryReversal(UnchangedRecords unchanged, EntryCorrections entries, DirectorNotices director, ImportProgress progress, MessageSource texts) {
+        this.unchanged = unchanged;
+        this.entries = entries;
+        this.director = director;
+        this.progress = progress;
+        this.texts = texts;
+    }
+
+    @Override
+    public String type() {
+        return LedgerEntry.TYPE;
+    }
+
+    @Override
+    public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
+        List<UUID> annulled = new ArrayList<>();
+        try (ImportProgress.Task task = progress.track("")) {
+            task.expect(items.size());
+            Map<UUID, KeptReason> kept = unchanged.annul(items, record -> {
+                entries.annulSilently(entries.find(record.id()), grounds);
+                annulled.add(record.id());
+                task.advance(1);
+            });
+            if (!annulled.isEmpty()) {
+                UUID initiative = entries.find(annulled.get(0)).initiative();
+                String title = Message.of("finance.imported-entries", annulled.size()).in(texts);
+                director.changed(initiative, false, title, "/initiatives/" + initiative + "/annulled");
+            }
+            return kept;
+        }
+    }
+}
