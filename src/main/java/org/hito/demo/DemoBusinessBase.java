@@ -13,7 +13,9 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.TaxId;
 import org.hito.results.base.DefineClusterCodes;
+import org.hito.results.base.ExtractDetails;
 import org.hito.results.base.LoadExtract;
+import org.hito.spreadsheet.mapping.Answers;
 import org.hito.workflow.task.FormCommands;
 import org.springframework.context.annotation.Profile;
 import org.springframework.core.io.ByteArrayResource;
@@ -93,20 +95,24 @@ class DemoBusinessBase implements DemoFeature {
 
     private void load(LocalDate day, IntStream otherFirms, String cancelled) {
 
-        StringBuilder csv = new StringBuilder("nit,estado_matricula,cod_ciiu_act_econ_pri,camara_comercio\n");
+        StringBuilder csv = new StringBuilder("nit,estado_matricula,cod_ciiu_act_econ_pri,camara_comercio,ultimo_ano_renovado\n");
         for (Organisation firm : participants()) {
             Optional.ofNullable(firm.taxId())
-                    .ifPresent(it -> csv.append(row(it.digits(), firm.name().equals(cancelled), CODES.get(0))));
+                    .ifPresent(it -> csv.append(row(it.digits(), firm.name().equals(cancelled), CODES.get(0), day.getYear())));
         }
-        otherFirms.forEach(it -> csv.append(row(String.valueOf(FIRST_NIT + it), false, CODES.get(it % CODES.size()))));
+        otherFirms.forEach(it -> csv.append(row(
+                String.valueOf(FIRST_NIT + it),
+                false,
+                CODES.get(it % CODES.size()),
+                day.getYear() - (it % 9 == 0 ? 2 : 0))));
         load.execute(
                 access.visible(initiatives.named(INITIATIVE)),
                 new ByteArrayResource(csv.toString().getBytes(StandardCharsets.UTF_8)),
-                day,
-                "Registro mercantil (datos inventados)");
+                new ExtractDetails(day, "Registro mercantil (datos inventados)", null),
+                Answers.NONE);
     }
 
-    private static String row(String nit, boolean cancelled, String code) {
-        return String.join(",", nit, cancelled ? "CANCELADA" : "ACTIVA", code, "MEDELLIN PARA ANTIOQUIA\n");
+    private static String row(String nit, boolean cancelled, String code, int renewed) {
+        return String.join(",", nit, cancelled ? "CANCELADA" : "ACTIVA", code, "MEDELLIN PARA ANTIOQUIA", renewed + "\n");
     }
 }

@@ -62,6 +62,9 @@ public record TaxId(String digits) {
 
     /** The text without its prefix, spaces and grouping marks. */
     static String bare(String typed) {
+        if (typed.chars().allMatch(it -> it >= '0' && it <= '9')) {
+            return typed;
+        }
         String bare = typed.replaceAll("[\\p{Z}\\p{C}]", "")
                 .replaceAll("[\\p{Pd}\u2212]", "-")
                 .replaceFirst("(?i)^nit[.:]*", "");

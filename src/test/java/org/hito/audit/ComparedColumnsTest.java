@@ -95,7 +95,7 @@ public class ComparedColumnsTest {
             project_sheet | project item request
             project_spending | project contribution
             results_baseline_change | indicator item
-            results_extract | nits cancelled digest
+            results_extract | nits cancelled lapsed digest active_statuses
             results_measurement | indicator
             results_starting_point | indicator
             service_charge_change | delivery kind amount_before pay_by_before promised_for grounds person

@@ -15,7 +15,8 @@ class BusinessBaseRecords implements RecordDeclaration {
     static final String LOADED = "results.extract-loaded";
     static final String COMPARED = "results.extract-compared";
     static final String WITHDRAWN = "results.extract-withdrawn";
-    static final String DIGEST = "encode(sha256(convert_to(nits::text || cancelled::text, 'UTF8')), 'hex')";
+    static final String DIGEST =
+            "encode(sha256(convert_to(nits::text || cancelled::text || coalesce(lapsed::text, ''), 'UTF8')), 'hex')";
 
     /** An initiative has one row, which has the initiative's id. */
     static final RecordType<ClusterScope> SCOPE = RecordType.simple(
@@ -60,7 +61,11 @@ class BusinessBaseRecords implements RecordDeclaration {
             .audited("baseClosedFirms", "closed_firms", RegisterExtract::closedFirms)
             .audited("baseWithdrawn", "withdrawn", RegisterExtract::withdrawn)
             .audited(
-                    "baseDigest", "CASE WHEN digest = " + DIGEST + " THEN digest ELSE '' END", RegisterExtract::digest);
+                    "baseDigest", "CASE WHEN digest = " + DIGEST + " THEN digest ELSE '' END", RegisterExtract::digest)
+            .audited("baseNotRenewed", "not_renewed", RegisterExtract::notRenewed)
+            .audited("baseCiiuRevision", "ciiu_revision", RegisterExtract::ciiuRevision)
+            .audited("baseComparedRevision", "compared_revision", RegisterExtract::comparedRevision)
+            .audited("baseActiveStatuses", "active_statuses", RegisterExtract::activeStatuses);
 
     @Override
     public List<RecordType<?>> recordTypes() {

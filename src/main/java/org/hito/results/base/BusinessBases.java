@@ -19,8 +19,10 @@ import org.hito.organisation.register.RegisteredActor;
 import org.hito.platform.NotFound;
 import org.hito.platform.Rows;
 import org.hito.platform.TaxId;
+import org.hito.results.base.BusinessBase.FirmNotRenewed;
 import org.hito.results.base.BusinessBase.FirmOutsideBase;
 import org.hito.results.base.BusinessBase.OutsideReason;
+import org.springframework.context.MessageSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -37,18 +39,20 @@ public class BusinessBases implements SubjectLoader<RegisterExtract> {
     private final Participation participation;
     private final Organisations organisations;
     private final TeamAccess team;
+    private final MessageSource texts;
 
     BusinessBases(
             JdbcClient jdbc,
             ExtractTable table,
             Participation participation,
             Organisations organisations,
-            TeamAccess team) {
+            TeamAccess team, MessageSource texts) {
         this.jdbc = jdbc;
         this.table = table;
         this.participation = participation;
         this.organisations = organisations;
         this.team = team;
+        this.texts = texts;
     }
 
     /** The base by the newest extract. The caller has checked that the user sees the initiative. */
@@ -62,11 +66,11 @@ public class BusinessBases implements SubjectLoader<RegisterExtract> {
         List<RegisterExtract> extracts = table.of(initiative.id());
         RegisterExtract extract = extracts.stream().filter(chosen).findFirst().orElse(null);
         if (extract == null) {
-            return new BusinessBase(
-                    null, null, null, null, null, null, participants.size(), scope, false, List.of(), extracts);
+            return BusinessBase.withoutExtract(participants.size(), scope, extracts);
         }
         ExtractTable.Matches matches = table.match(extract, nits(participants));
         int participating = matches.active().size();
+        boolean confidential = team.readsConfidential(initiative.id());
         return new BusinessBase(
                 extract.firms(),
                 participating,
@@ -77,8 +81,22 @@ public class BusinessBases implements SubjectLoader<RegisterExtract> {
                 participants.size(),
                 scope,
                 !scope.selectsSameAs(extract.scope()),
-                team.readsConfidential(initiative.id()) ? outside(participants, matches) : List.of(),
-                extracts);
+                confidential ? outside(participants, matches) : List.of(),
+                extracts,
+                extract.notRenewed(),
+                confidential ? notRenewed(participants, matches) : List.of(),
+                extract.ciiuRevision(),
+                extract.remarks().stream().map(it -> it.in(texts)).toList(),
+                null);
+    }
+
+    private static List<FirmNotRenewed> notRenewed(List<Organisation> participants, ExtractTable.Matches matches) {
+        Set<Long> lapsed = Set.copyOf(matches.lapsed());
+        return participants.stream()
+                .filter(it -> Stream.ofNullable(it.taxId()).map(FirmCounter::number).anyMatch(lapsed::contains))
+                .map(it -> new FirmNotRenewed(it.id(), it.name()))
+                .sorted(Comparator.comparing(FirmNotRenewed::name))
+                .toList();
     }
 
     ClusterScope scope(Initiative initiative) {

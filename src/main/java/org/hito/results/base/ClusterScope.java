@@ -16,6 +16,9 @@ import org.hito.platform.PlainName;
  */
 public record ClusterScope(UUID initiative, String codes, String chambers) {
 
+    /** The CIIU revision of the codes. */
+    static final int REVISION = 4;
+
     public List<ActivityClass> classes() {
         return ActivityCodes.split(codes).stream()
                 .flatMap(it -> ActivityClasses.below(it).stream())

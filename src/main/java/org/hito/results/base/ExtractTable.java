@@ -1,6 +1,5 @@
 package org.hito.results.base;
 
-import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -23,11 +22,12 @@ class ExtractTable {
     private static final String COLUMNS =
             """
             id, initiative, number, as_of, source, codes, chambers, chambers_counted, rows_read, rows_without_nit, rows_without_code,
-            rows_other_status, firms, participating, compared_with, new_firms, closed_firms, withdrawn, digest
+            rows_other_status, firms, participating, compared_with, new_firms, closed_firms, withdrawn, digest,
+            not_renewed, ciiu_revision, compared_revision, active_statuses
             """;
 
-    /** Of some tax ids, those that are in the base and those that are cancelled. */
-    record Matches(List<Long> active, List<Long> cancelled) {}
+    /** Of some tax ids, those that are in the base, those that have not renewed and those that are cancelled. */
+    record Matches(List<Long> active, List<Long> lapsed, List<Long> cancelled) {}
 
     private final JdbcClient jdbc;
     private final InitiativeLocks locks;
@@ -58,32 +58,42 @@ class ExtractTable {
 
     Matches match(RegisterExtract extract, Set<Long> nits) {
         return jdbc.sql(
-                        "SELECT ARRAY(SELECT unnest(?::bigint[]) INTERSECT SELECT unnest(nits)) AS active, cancelled FROM results_extract WHERE id = ?")
+                        """
+                        SELECT ARRAY(SELECT unnest(asked) INTERSECT SELECT unnest(nits)) AS active,
+                               ARRAY(SELECT unnest(asked) INTERSECT SELECT unnest(lapsed)) AS lapsed, cancelled
+                        FROM results_extract, (SELECT ?::bigint[] AS asked) given WHERE id = ?
+                        """)
                 .param(nits.toArray(Long[]::new))
                 .param(extract.id())
                 .query(Rows.of(Matches.class))
                 .single();
     }
 
-    UUID add(ClusterScope scope, LocalDate asOf, String source, FirmCounter.Count count, long participating) {
-        locks.lock(scope.initiative());
+    /** The caller has locked the initiative. */
+    void add(UUID id, CountedExtract extract) {
+        ClusterScope scope = extract.scope();
+        FirmCounter.Count count = extract.count();
         RegisterExtract added = jdbc.sql(
                         """
-                        INSERT INTO results_extract (%1$s, nits, cancelled)
+                        INSERT INTO results_extract (%1$s, nits, cancelled, lapsed)
                         SELECT ?, ?, (SELECT count(*) + 1 FROM results_extract WHERE initiative = ?), ?, ?, ?, ?, ?, ?, ?, ?, ?,
-                               cardinality(nits), ?, NULL, NULL, NULL, false, %2$s, nits, cancelled
-                        FROM (SELECT ?::bigint[] AS nits, ?::bigint[] AS cancelled) counted RETURNING %1$s
+                               cardinality(nits), ?, NULL, NULL, NULL, false, %2$s,
+                               cardinality(lapsed), ?, NULL, ?, nits, cancelled, lapsed
+                        FROM (SELECT ?::bigint[] AS nits, ?::bigint[] AS cancelled, ?::bigint[] AS lapsed) counted
+                        RETURNING %1$s
                         """
                                 .formatted(COLUMNS, BusinessBaseRecords.DIGEST))
-                .params(UUID.randomUUID(), scope.initiative(), scope.initiative(), asOf, source)
+                .params(id, scope.initiative(), scope.initiative(), extract.asOf(), extract.source())
                 .params(scope.codes(), scope.chambers(), count.chambers())
                 .params(count.rows(), count.withoutNit(), count.withoutCode(), count.otherStatus())
-                .params(participating, count.nits(), count.cancelled())
+                .params(extract.participating(), extract.ciiuRevision())
+                .param(extract.activeStatuses())
+                .params(count.nits(), count.cancelled())
+                .param(count.lapsed())
                 .query(ROW)
                 .single();
         trail.record(BusinessBaseRecords.EXTRACT.entry(BusinessBaseRecords.LOADED, added));
         compareAround(added);
-        return added.id();
     }
 
     RegisterExtract withdraw(RegisterExtract extract) {
@@ -116,13 +126,15 @@ class ExtractTable {
         }
         RegisterExtract compared = jdbc.sql(
                         """
-                        UPDATE results_extract it SET (compared_with, new_firms, closed_firms) = (
-                          SELECT p.as_of, it.firms - kept.firms, p.firms - kept.firms FROM results_extract p,
+                        UPDATE results_extract it SET (compared_with, compared_revision, new_firms, closed_firms) = (
+                          SELECT p.as_of, coalesce(p.ciiu_revision, ?), it.firms - kept.firms, p.firms - kept.firms
+                          FROM results_extract p,
                           LATERAL (SELECT count(*) AS firms FROM (SELECT unnest(p.nits) INTERSECT SELECT unnest(it.nits)) common) kept
                           WHERE p.id = ?::uuid)
                         WHERE it.id = ? RETURNING
                         """
                                 + COLUMNS)
+                .param(ClusterScope.REVISION)
                 .param(previous == null ? null : previous.id())
                 .param(extract.id())
                 .query(ROW)

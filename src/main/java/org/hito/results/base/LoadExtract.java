@@ -1,17 +1,25 @@
 package org.hito.results.base;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.file.FileNames;
-import org.hito.spreadsheet.upload.StreamedImports;
-import org.jspecify.annotations.Nullable;
+import org.hito.spreadsheet.file.SheetStreamer;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.springframework.context.MessageSource;
 import org.springframework.core.io.Resource;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -23,55 +31,106 @@ public class LoadExtract {
     private static final int MAX_SOURCE = 200;
     private static final int FIRST_YEAR = 1990;
 
+    /** One file at a time, because a format that cannot be streamed can take a third of the heap. */
+    private final Semaphore turn = new Semaphore(1, true);
+
     private final BusinessBases bases;
-    private final ExtractTable table;
-    private final StreamedImports imports;
+    private final ExtractImports imports;
+    private final SheetStreamer streamer;
+    private final ImportProgress progress;
     private final TeamAccess team;
     private final CommunityCalendar calendar;
     private final TransactionTemplate transaction;
+    private final MessageSource texts;
 
-    LoadExtract(
-            BusinessBases bases,
-            ExtractTable table,
-            StreamedImports imports,
-            TeamAccess team,
-            CommunityCalendar calendar,
-            TransactionTemplate transaction) {
+    LoadExtract(BusinessBases bases, ExtractImports imports, SheetStreamer streamer, ImportProgress progress, TeamAccess team, CommunityCalendar calendar, TransactionTemplate transaction, MessageSource texts) {
         this.bases = bases;
-        this.table = table;
         this.imports = imports;
+        this.streamer = streamer;
+        this.progress = progress;
         this.team = team;
         this.calendar = calendar;
         this.transaction = transaction;
+        this.texts = texts;
     }
 
-    /**
-     * @param asOf the date of the data; today by default
-     * @param source the file's name by default
-     * @return the base by this extract, even if a newer one exists
-     */
-    public BusinessBase execute(Initiative initiative, Resource file, @Nullable LocalDate asOf, String source) {
+    /** Returns the base by this extract, even if a newer one exists. Each open question becomes a warning. */
+    public BusinessBase execute(Initiative initiative, Resource file, ExtractDetails details, Answers answers) {
+        try (UploadedExtract upload = read(initiative, file, details)) {
+            return count(initiative, upload, answers);
+        }
+    }
+
+    UploadedExtract read(Initiative initiative, Resource file, ExtractDetails details) {
         team.permission(initiative).require();
-        LocalDate day = asOf == null ? calendar.today() : asOf;
+        LocalDate day = Objects.requireNonNullElseGet(details.asOf(), calendar::today);
         if (calendar.ahead(day) || day.getYear() < FIRST_YEAR) {
             throw new BadInput("problem.extract-date", String.valueOf(FIRST_YEAR));
         }
         String name = FileNames.safe(Objects.requireNonNullElse(file.getFilename(), "extract.csv"));
-        String named = source.isBlank() ? name : source.strip();
-        if (named.length() > MAX_SOURCE) {
+        String source = details.source().isBlank() ? name : details.source().strip();
+        if (source.length() > MAX_SOURCE) {
             throw new BadInput("problem.extract-source", MAX_SOURCE);
         }
+        Integer revision = details.ciiuRevision();
+        if (revision != null && !RegisterExtract.REVISIONS.contains(revision)) {
+            throw new BadInput("problem.extract-revision");
+        }
+        return new UploadedExtract(UUID.randomUUID(), initiative.id(), name, copy(name, file), day, source, revision);
+    }
+
+    private ExtractFile copy(String name, Resource file) {
+        try (ImportProgress.Task task = progress.track(name)) {
+            ExtractFile extract = new ExtractFile(new ExtractHeadings(texts), task::reach);
+            turn.acquireUninterruptibly();
+            try {
+                streamer.read(name, file, extract);
+                requireHeadings(extract);
+                return extract;
+            } catch (RuntimeException rejected) {
+                extract.close();
+                throw rejected;
+            } finally {
+                turn.release();
+            }
+        }
+    }
+
+    private void requireHeadings(ExtractFile extract) {
+        if (!extract.missing().isEmpty()) {
+            throw new BadInput(
+                    "problem.sheet-missing-headings",
+                    extract.missing().stream()
+                            .map(it -> Message.of(it).in(texts))
+                            .collect(Collectors.joining(", ")),
+                    Sheet.MOST_TITLES);
+        }
+    }
+
+    BusinessBase count(Initiative initiative, UploadedExtract upload, Answers answers) {
+        ExtractReading reading = new ExtractReading(upload.file(), answers);
+        int revision = reading.revision(upload.ciiuRevision());
         ClusterScope scope = bases.scope(initiative);
         Set<Long> participants = BusinessBases.nits(bases.participants(initiative.id()));
-        FirmCounter counter = new FirmCounter(scope, participants);
-        imports.read(name, file, ExtractColumn.class, counter.requiredColumns(), counter);
-        FirmCounter.Count count = counter.result();
-        long participating =
-                LongStream.of(count.nits()).filter(participants::contains).count();
-        return Objects.requireNonNull(transaction.execute(status -> {
-            team.permission(initiative.id()).require();
-            UUID id = table.add(scope, day, named, count, participating);
-            return bases.by(initiative, it -> it.id().equals(id));
-        }));
+        turn.acquireUninterruptibly();
+        try {
+            FirmCounter.Count count = reading.count(scope, participants, upload.asOf());
+            long participating =
+                    LongStream.of(count.nits()).filter(participants::contains).count();
+            CountedExtract counted = new CountedExtract(
+                    scope, upload.asOf(), upload.source(), revision, reading.declaredActive(), count, participating);
+            return Objects.requireNonNull(
+                    transaction.execute(status -> store(initiative, upload, counted, reading.assumptions())));
+        } finally {
+            turn.release();
+        }
+    }
+
+    private BusinessBase store(
+            Initiative initiative, UploadedExtract upload, CountedExtract counted, List<Remark> assumptions) {
+        team.permission(initiative.id()).require();
+        UUID id = imports.add(upload.fileName(), counted);
+        return bases.by(initiative, it -> it.id().equals(id))
+                .loaded(id, assumptions.stream().map(it -> it.in(texts)).toList());
     }
 }

@@ -43,14 +43,16 @@ public class MeasureBusinessBase implements FormCommand<RegisterExtract, Measure
     private final TeamAccess team;
     private final Amounts amounts;
     private final MessageSource texts;
+    private final ExtractImports imports;
 
     MeasureBusinessBase(
-            Indicators indicators, FormCommands commands, TeamAccess team, Amounts amounts, MessageSource texts) {
+            Indicators indicators, FormCommands commands, TeamAccess team, Amounts amounts, MessageSource texts, ExtractImports imports) {
         this.indicators = indicators;
         this.commands = commands;
         this.team = team;
         this.amounts = amounts;
         this.texts = texts;
+        this.imports = imports;
     }
 
     @Override
@@ -83,7 +85,9 @@ public class MeasureBusinessBase implements FormCommand<RegisterExtract, Measure
                 .put("day", extract.asOf().toString())
                 .put("value", form.metric().of(extract).orElseThrow())
                 .put("source", extract.source());
-        return commands.submit(RecordMeasurement.class, UUID.fromString(form.indicator()), measurement);
+        Measurement made = commands.submit(RecordMeasurement.class, UUID.fromString(form.indicator()), measurement);
+        imports.measured(extract, made);
+        return made;
     }
 
     @Override

@@ -157,9 +157,10 @@ public final class LargeData {
     private static void addDigests(List<Line> lines, Words words) {
         for (Line line : lines) {
             if (line.table().plainName().equals("results_extract")) {
-                // An extract has one digest for its two lists of tax ids.
+                // An extract has one digest for its three lists of tax ids.
                 words.addDigestOf(line.cells()[line.table().column("nits")]
-                        + line.cells()[line.table().column("cancelled")]);
+                        + line.cells()[line.table().column("cancelled")]
+                        + line.cells()[line.table().column("lapsed")]);
             }
             for (String cell : line.cells()) {
                 if (cell.length() >= SEALED) {

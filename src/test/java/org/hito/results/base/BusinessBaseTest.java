@@ -1,10 +1,13 @@
 package org.hito.results.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors.csrf;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
@@ -21,9 +24,12 @@ import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockHttpServletRequestBuilder;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -112,23 +118,105 @@ class BusinessBaseTest {
     @Test
     void aMeasurementHasTheSourceAndDateOfItsExtract() {
         load(201, "2026-03-01", active(nit) + active(800_000_001) + active(800_000_002));
-        String indicator = submit(
-                        201,
-                        "/initiatives/" + stage.initiative() + "/indicators",
-                        """
-                'subject':'CLUSTER','name':'Cobertura','unit':'%%','direction':'UP','area':'SALES','level':'FINAL','source':'RUES',
-                'responsible':'%s','frequency':'YEARLY','known':'NO','targets':[{'value':50,'by':'2199-01-01'}]
-                """
-                                .formatted(read("/forms/define-indicator?about=" + stage.initiative())
-                                        .at("/data/responsible")
-                                        .asString()))
-                .path("id")
-                .asString();
+        String indicator = indicator();
 
         submit(201, extract(0) + "/measurements", "'metric':'PERCENT','indicator':'" + indicator + "'");
 
         assertThat(read("/indicators/" + indicator + "/measurements").toString())
                 .contains("33.33", "2026-03-01", "registro.csv");
+    }
+
+    @Test
+    void theOpenDataHasFiveFirmsOfWhichOneHasNotRenewed() {
+        submit(200, base + "/codes", "'codes':'3511'");
+        JsonNode loaded = upload(201, sample("register-open-data.csv"), "asOf", "2026-06-01");
+
+        assertThat(loaded.path("firms").asInt()).isEqualTo(5);
+        assertThat(loaded.path("notRenewed").asInt()).isEqualTo(1);
+        assertThat(loaded.path("ciiuRevision").asInt()).isEqualTo(4);
+        assertThat(loaded.path("warnings")).isEmpty();
+
+        submit(200, base + "/codes", "'codes':'3511','chambers':'Medellín, Aburá Sur'");
+        assertThat(upload(400, sample("register-open-data.csv")).path("detail").asString())
+                .contains("Aburá Sur", "ABURRA SUR; MEDELLIN PARA ANTIOQUIA");
+    }
+
+    @Test
+    void theApiNamesUnknownStatusesAndTakesAnswers() {
+        submit(200, base + "/codes", "'codes':'351, 4321'");
+        MockMultipartFile file = sample("chamber-extract.csv");
+
+        assertThat(upload(400, file).path("detail").asString()).contains("MA (3), IA (1)", "answer=status.MA:ACTIVE");
+        JsonNode partly = upload(201, file, "answer", "status.MA:ACTIVE");
+        assertThat(partly.path("firms").asInt()).isEqualTo(3);
+        assertThat(partly.path("warnings").findValuesAsString("question")).containsExactly("status.IA");
+        JsonNode whole = upload(201, file, "answer", "status.MA:ACTIVE", "answer", "status.IA:ACTIVE");
+        assertThat(whole.path("firms").asInt()).isEqualTo(4);
+        assertThat(whole.path("warnings")).isEmpty();
+        assertThat(whole.at("/extracts/0/activeStatuses").asString()).isEqualTo("MA, IA");
+    }
+
+    @Test
+    void thePageAsksWithoutASecondUpload() {
+        submit(200, base + "/codes", "'codes':'351, 4321','chambers':'Ibagué'");
+        String upload = uploadOnPage(sample("chamber-extract.csv"));
+        assertThat(page(base, stage.director())).contains("«MA»", "«IA»");
+        assertThat(page(base, scene.adviser(stage))).doesNotContain(upload);
+
+        assertThat(answer(400, upload, "status.MA", "ACTIVE")).contains("Responda las preguntas", "checked");
+        assertThat(answer(400, upload, "status.MA", "ACTIVE", "status.IA", "OTHER")).contains("camara_comercio");
+        submit(200, base + "/codes", "'codes':'351, 4321'");
+        answer(302, upload, "status.MA", "ACTIVE", "status.IA", "OTHER");
+
+        assertThat(answer(400, upload, "status.MA", "ACTIVE", "status.IA", "OTHER")).contains("ya no está en espera");
+        assertThat(read(base).path("extracts").findValuesAsString("firms")).containsExactly("3");
+        answer(302, uploadOnPage(sample("chamber-extract.csv")), "discard", "true");
+        assertThat(page(base, stage.director())).contains("activos: MA.").doesNotContain("«IA»");
+    }
+
+    @Test
+    void onlyTheTeamLearnsWhichParticipantHasNotRenewed() {
+        String code = scene.initiative(stage).economicActivity();
+        String rows = nit + ";ACTIVA;" + code + ";2026\n" + closingNit + ";ACTIVA;" + code + ";2019\n";
+        upload(201, csv("NIT;Estado;CIIU;Último año renovado\n" + rows), "asOf", "2026-06-01");
+
+        assertThat(read(base).path("participantsNotRenewed").findValuesAsString("organisation"))
+                .containsExactly(closingFirm);
+        assertThat(page(base, stage.director())).contains("no han renovado", closingFirm);
+        assertThat(page(base, scene.adviser(stage))).contains("sin renovar").doesNotContain(closingFirm);
+    }
+
+    @Test
+    void aComparisonAcrossRevisionsSaysSo() {
+        MockMultipartFile file = csv("NIT;Estado;CIIU;Cámara\n" + active(nit));
+        upload(400, file, "ciiuRevision", "6");
+        upload(201, file, "asOf", "2025-03-01");
+
+        assertThat(upload(201, file, "ciiuRevision", "5").path("warnings").findValuesAsString("code"))
+                .containsExactly("CIIU_REVISION_DIFFERS", "CIIU_REVISION_CHANGED");
+        assertThat(page(base, stage.director())).contains("solo se reclasificaron", "otra revisión: CIIU Rev. 4");
+    }
+
+    @Test
+    void annullingAnImportRestoresTheEarlierBaseAndAnnulsItsMeasurements() {
+        load(201, "2025-03-01", active(nit));
+        JsonNode before = read(base);
+        String batch = JsonMapper.shared()
+                .readTree(load(201, "2026-03-01", active(nit) + active(800_000_001) + active(800_000_002)))
+                .path("import")
+                .asString();
+        String indicator = indicator();
+        submit(201, extract(0) + "/measurements", "'metric':'PERCENT','indicator':'" + indicator + "'");
+        assertThat(page(base, stage.director())).contains("/confirmed-imports/" + batch);
+        assertThat(page("/confirmed-imports/" + batch, stage.director())).contains("Extracto del registro", "Medición");
+        String annul = "/api/records/import/" + batch + "/annul";
+        String grounds = "{\"grounds\":\"Era el archivo de otra cámara\"}";
+
+        Answer.of(mvc, 404, post(annul).with(as.person(scene.adviser(stage))), grounds);
+        Answer.of(mvc, 200, post(annul).with(as.person(stage.director())), grounds);
+
+        assertThat(read(base)).isEqualTo(before);
+        assertThat(read("/indicators/" + indicator + "/measurements").toString()).doesNotContain("33.33");
     }
 
     @Test
@@ -166,6 +254,21 @@ class BusinessBaseTest {
                 .startsWith("\"ana@" + nit + ".example\",\"'=Nombre\"");
         assertThat(scene.trail(stage)).anyMatch(it -> it.contains("actor.subscribers-exported"));
         Answer.of(mvc, 403, get(csv).with(as.person(scene.adviser(stage))));
+    }
+
+    private String indicator() {
+        return submit(
+                        201,
+                        "/initiatives/" + stage.initiative() + "/indicators",
+                        """
+                'subject':'CLUSTER','name':'Cobertura','unit':'%%','direction':'UP','area':'SALES','level':'FINAL','source':'RUES',
+                'responsible':'%s','frequency':'YEARLY','known':'NO','targets':[{'value':50,'by':'2199-01-01'}]
+                """
+                                .formatted(read("/forms/define-indicator?about=" + stage.initiative())
+                                        .at("/data/responsible")
+                                        .asString()))
+                .path("id")
+                .asString();
     }
 
     private String contact(String organisation, String user, String purpose) {
@@ -212,6 +315,51 @@ class BusinessBaseTest {
                         .file(new MockMultipartFile("file", "registro.csv", "text/csv", csv))
                         .param("asOf", day)
                         .with(as.person(stage.director())));
+    }
+
+    private static MockMultipartFile csv(String text) {
+        return new MockMultipartFile("file", "registro.csv", "text/csv", text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static MockMultipartFile sample(String name) {
+        try {
+            return csv(new ClassPathResource("spreadsheets/" + name).getContentAsString(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private JsonNode upload(int status, MockMultipartFile file, String... fields) {
+        return JsonMapper.shared()
+                .readTree(Answer.of(
+                        mvc,
+                        status,
+                        multipart("/api" + base).file(file).params(pairs(fields)).with(as.person(stage.director()))));
+    }
+
+    /** Returns the id of the waiting extract. */
+    private String uploadOnPage(MockMultipartFile file) {
+        Answer.of(mvc, 302, multipart(base).file(file).with(csrf()).with(as.visitor(stage.director())));
+        return page(base, stage.director()).replaceFirst("(?s).*name=\"upload\" value=\"([^\"]+)\".*", "$1");
+    }
+
+    private String answer(int status, String upload, String... fields) {
+        return Answer.of(
+                mvc,
+                status,
+                post(base + "/answers")
+                        .param("upload", upload)
+                        .params(pairs(fields))
+                        .with(csrf())
+                        .with(as.visitor(stage.director())));
+    }
+
+    private static MultiValueMap<String, String> pairs(String... fields) {
+        MultiValueMap<String, String> pairs = new LinkedMultiValueMap<>();
+        for (int i = 0; i < fields.length; i += 2) {
+            pairs.add(fields[i], fields[i + 1]);
+        }
+        return pairs;
     }
 
     private JsonNode submit(int status, String path, String fields) {

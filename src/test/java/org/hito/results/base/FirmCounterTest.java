@@ -35,12 +35,12 @@ class FirmCounterTest {
                             random.nextBoolean()))
                     .limit(600)
                     .toList();
-            FirmCounter counter =
-                    new FirmCounter(new ClusterScope(new UUID(0, 0), "0111, 351", "Medellín"), participants);
+            StringBuilder csv = new StringBuilder("nit;estado;ciiu;camara\n");
+            register.forEach(it -> csv.append(written(it, random)));
 
-            register.forEach(it -> counter.accept(written(it, random)::get));
+            FirmCounter.Count count = TestExtracts.read(csv.toString(), Map.of(), it -> it.count(
+                    new ClusterScope(new UUID(0, 0), "0111, 351", "Medellín"), participants, TestExtracts.DAY));
 
-            FirmCounter.Count count = counter.result();
             assertThat(count.nits())
                     .isNotEmpty()
                     .containsExactly(
@@ -63,10 +63,10 @@ class FirmCounterTest {
                 .toArray();
     }
 
-    private static Map<ExtractColumn, String> written(Registration it, Random random) {
+    private static String written(Registration it, Random random) {
         TaxId nit = new TaxId(String.valueOf(it.nit));
-        return Map.of(
-                ExtractColumn.NIT,
+        return String.join(";",
+                
                         any(
                                 random,
                                 List.of(
@@ -74,19 +74,19 @@ class FirmCounterTest {
                                         nit.toString(),
                                         "00000" + nit.digits(),
                                         nit.digits() + nit.checkDigit())),
-                ExtractColumn.STATUS,
+                
                         any(
                                 random,
                                 it.active
                                         ? List.of("ACTIVA", "Activo")
                                         : List.of("Cancelada", "MATRÍCULA CANCELADA LEY 1429")),
-                ExtractColumn.ACTIVITY,
+                
                         String.format(
                                 Locale.ROOT,
                                 any(random, List.of("%d", "%04d", "D%04d", "%d.0", "%,d", "%04d - Nombre")),
                                 it.code),
-                ExtractColumn.CHAMBER,
-                        it.local ? any(random, List.of("MEDELLIN PARA ANTIOQUIA", "Cámara de Medellín")) : "BOGOTA");
+                
+                        it.local ? any(random, List.of("MEDELLIN PARA ANTIOQUIA", "Cámara de Medellín")) : "BOGOTA") + "\n";
     }
 
     private static <T> T any(Random random, List<T> values) {

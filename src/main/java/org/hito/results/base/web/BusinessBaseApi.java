@@ -2,14 +2,18 @@ package org.hito.results.base.web;
 
 import io.swagger.v3.oas.annotations.Hidden;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import java.time.LocalDate;
+import java.util.List;
 import org.hito.command.NotACommand;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.results.base.BusinessBase;
 import org.hito.results.base.BusinessBases;
+import org.hito.results.base.ExtractDetails;
 import org.hito.results.base.LoadExtract;
+import org.hito.spreadsheet.upload.ImportOptions;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.http.HttpStatus;
@@ -50,8 +54,16 @@ class BusinessBaseApi {
             @PathVariable String id,
             @RequestParam MultipartFile file,
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate asOf,
-            @RequestParam(defaultValue = "") String source) {
-        return load.execute(access.visible(Ids.ofInitiative(id)), file.getResource(), asOf, source);
+            @RequestParam(defaultValue = "") String source,
+            @Parameter(description = "The CIIU revision of the file: 3, 4 or 5. The default is that of the heading, or 4")
+                    @RequestParam(required = false) @Nullable Integer ciiuRevision,
+            @Parameter(description = "Answers as key:value, such as status.MA:ACTIVE. Warnings name the keys")
+                    @RequestParam(required = false) @Nullable List<String> answer) {
+        return load.execute(
+                access.visible(Ids.ofInitiative(id)),
+                file.getResource(),
+                new ExtractDetails(asOf, source, ciiuRevision),
+                new ImportOptions(null, null, null, null, null, answer).toAnswers());
     }
 
     /** Rejects a request without a file, after the access check. */

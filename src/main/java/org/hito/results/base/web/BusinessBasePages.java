@@ -13,12 +13,14 @@ import org.hito.initiative.InitiativeSection;
 import org.hito.initiative.SectionPage;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
+import org.hito.platform.ProblemException;
 import org.hito.platform.TooLarge;
 import org.hito.platform.file.WrongFileType;
 import org.hito.platform.web.LargeUpload;
 import org.hito.results.base.BusinessBases;
 import org.hito.results.base.DefineClusterCodes;
-import org.hito.results.base.LoadExtract;
+import org.hito.results.base.ExtractDetails;
+import org.hito.results.base.PendingExtracts;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Bean;
 import org.springframework.format.annotation.DateTimeFormat;
@@ -37,19 +39,19 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class BusinessBasePages {
 
     private final BusinessBases bases;
-    private final LoadExtract load;
+    private final PendingExtracts pending;
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final Commands commands;
 
     BusinessBasePages(
             BusinessBases bases,
-            LoadExtract load,
+            PendingExtracts pending,
             InitiativeAccess access,
             InitiativeFrames frames,
             Commands commands) {
         this.bases = bases;
-        this.load = load;
+        this.pending = pending;
         this.access = access;
         this.frames = frames;
         this.commands = commands;
@@ -71,6 +73,7 @@ class BusinessBasePages {
         model.addAttribute("base", bases.of(initiative));
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("mayChange", commands.permits(DefineClusterCodes.class, initiative));
+        model.addAttribute("pending", pending.find(initiative).orElse(null));
         return "results/business-base";
     }
 
@@ -81,20 +84,55 @@ class BusinessBasePages {
             @RequestParam MultipartFile file,
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate asOf,
             @RequestParam(defaultValue = "") String source,
+            @RequestParam(required = false) @Nullable Integer ciiuRevision,
             Model model,
             RedirectAttributes flash,
             HttpServletResponse response) {
+        Initiative initiative = access.visible(Ids.ofInitiative(id));
         try {
-            load.execute(access.visible(Ids.ofInitiative(id)), file.getResource(), asOf, source);
-            return new Redirect(BusinessBases.PAGE.replace("{id}", id), Map.of())
-                    .notice("base.loaded")
-                    .send(flash);
+            boolean counted =
+                    pending.start(initiative, file.getResource(), new ExtractDetails(asOf, source, ciiuRevision));
+            return (counted ? back(id).notice("base.loaded") : back(id)).send(flash);
         } catch (BadInput | TooLarge | WrongFileType rejection) {
-            response.setStatus(rejection.status().value());
-            model.addAttribute("rejection", rejection);
             model.addAttribute("typedDate", asOf);
             model.addAttribute("typedSource", source);
-            return show(id, model);
+            model.addAttribute("typedRevision", ciiuRevision);
+            return reject(id, rejection, model, response);
         }
+    }
+
+    @PostMapping(BusinessBases.PAGE + "/answers")
+    @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api" + BusinessBases.PAGE)
+    String answer(
+            @PathVariable String id,
+            @RequestParam Map<String, String> fields,
+            Model model,
+            RedirectAttributes flash,
+            HttpServletResponse response) {
+        Initiative initiative = access.visible(Ids.ofInitiative(id));
+        String upload = fields.getOrDefault("upload", "");
+        if (fields.containsKey("discard")) {
+            pending.discard(initiative, upload);
+            return back(id).send(flash);
+        }
+        try {
+            if (pending.resume(initiative, upload, fields)) {
+                return back(id).notice("base.loaded").send(flash);
+            }
+            throw new BadInput("problem.extract-unanswered");
+        } catch (BadInput | TooLarge rejection) {
+            model.addAttribute("submitted", true);
+            return reject(id, rejection, model, response);
+        }
+    }
+
+    private String reject(String id, ProblemException rejection, Model model, HttpServletResponse response) {
+        response.setStatus(rejection.status().value());
+        model.addAttribute("rejection", rejection);
+        return show(id, model);
+    }
+
+    private static Redirect back(String id) {
+        return new Redirect(BusinessBases.PAGE.replace("{id}", id), Map.of());
     }
 }

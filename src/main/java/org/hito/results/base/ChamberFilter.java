@@ -1,0 +1,63 @@
+package org.hito.results.base;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.platform.BadInput;
+import org.hito.platform.PlainName;
+
+/** Matches the chambers that a cluster names with those in an extract, which has short names such as "ABURRA SUR". */
+final class ChamberFilter {
+
+    private static final int MAX_NAMES = 100;
+    private static final Pattern TITLE = Pattern.compile("^camara( de comercio)?( de la| del?)? ");
+
+    private final List<String> named;
+    private final List<String> unmatched;
+    private final Map<String, Boolean> found = new TreeMap<>();
+
+    ChamberFilter(ClusterScope scope) {
+        named = Stream.of(scope.chambers().split("[,;]"))
+                .map(String::strip)
+                .filter(it -> !PlainName.of(it).isEmpty())
+                .toList();
+        unmatched = new ArrayList<>(named);
+    }
+
+    boolean includes(String chamber) {
+        Boolean known = found.get(chamber);
+        if (named.isEmpty() || known != null) {
+            return known == null || known;
+        }
+        List<String> matching =
+                named.stream().filter(it -> matches(it, chamber)).toList();
+        unmatched.removeAll(matching);
+        if (found.size() < MAX_NAMES) {
+            found.put(chamber, !matching.isEmpty());
+        }
+        return !matching.isEmpty();
+    }
+
+    /** A part of the name is enough. The file may also lack the region: "MEDELLIN" is "Medellín para Antioquia". */
+    private static boolean matches(String typed, String written) {
+        String wanted = shortName(typed);
+        return (" " + PlainName.of(written) + " ").contains(" " + wanted + " ")
+                || wanted.startsWith(shortName(written) + " para ");
+    }
+
+    private static String shortName(String name) {
+        return TITLE.matcher(PlainName.of(name)).replaceFirst("");
+    }
+
+    /** A misspelt name would otherwise leave out a whole chamber unnoticed. */
+    void requireAllFound() {
+        if (!unmatched.isEmpty()) {
+            String names = found.keySet().stream().filter(it -> !it.isEmpty()).collect(Collectors.joining("; "));
+            throw new BadInput("problem.extract-no-chamber", String.join(", ", unmatched), names.isEmpty() ? "—" : names);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package org.hito.results.base;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.hito.platform.BadInput;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.mapping.Remark;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the column of each field, and asks if several have different values. */
+final class ExtractColumns {
+
+    static final String KEY = "columnFor.";
+
+    private final Map<ExtractColumn, SourceColumn> chosen = new EnumMap<>(ExtractColumn.class);
+    private final List<SourceColumn> taxIds = new ArrayList<>();
+    private final List<Question> questions = new ArrayList<>();
+
+    ExtractColumns(ExtractFile file, Answers answers) {
+        for (ExtractColumn field : ExtractColumn.values()) {
+            List<SourceColumn> all = file.candidates(field);
+            if (!all.isEmpty()) {
+                choose(field, all, answers);
+            }
+        }
+    }
+
+    private void choose(ExtractColumn field, List<SourceColumn> all, Answers answers) {
+        SourceColumn first = all.get(0);
+        List<SourceColumn> distinct = all.stream().filter(SourceColumn::differs).toList();
+        List<SourceColumn> completing = distinct.stream()
+                .filter(it -> first.hasValues() && !it.equals(first) && it.completes())
+                .toList();
+        List<SourceColumn> rivals =
+                distinct.stream().filter(it -> !completing.contains(it)).toList();
+        SourceColumn proposed = rivals.isEmpty() ? first : rivals.get(0);
+        String key = KEY + field.name();
+        String answer = answers.values().getOrDefault(key, "").toUpperCase(Locale.ROOT);
+        SourceColumn column = answer.isEmpty() ? proposed : byLetter(all, key, answer);
+        chosen.put(field, column);
+        if (field == ExtractColumn.NIT) {
+            taxIds.add(column);
+            if (column.equals(first)) {
+                taxIds.addAll(completing);
+            }
+        }
+        if (rivals.size() > 1 || (proposed.guessed() && proposed.hasValues())) {
+            questions.add(question(field, rivals, answer.isEmpty() ? null : answer));
+        }
+    }
+
+    private static SourceColumn byLetter(List<SourceColumn> all, String key, String letter) {
+        return all.stream()
+                .filter(it -> it.letter().equals(letter))
+                .findFirst()
+                .orElseThrow(() -> new BadInput(
+                        "problem.import-answer",
+                        key,
+                        letter,
+                        all.stream().map(SourceColumn::letter).collect(Collectors.joining(", "))));
+    }
+
+    private static Question question(ExtractColumn field, List<SourceColumn> rivals, @Nullable String answer) {
+        Message label = Message.of("base.field." + field.name());
+        String names = rivals.stream().map(SourceColumn::name).collect(Collectors.joining(", "));
+        return new Question(
+                KEY + field.name(),
+                Message.of("base.question.column", label),
+                rivals.stream()
+                        .map(it -> new Question.Option(
+                                it.letter(), Message.of("base.question.column.option", it.name(), it.example())))
+                        .toList(),
+                answer,
+                Remark.of("COLUMN_ASSUMED", Message.of("base.warning.column", label, rivals.get(0).name(), names))
+                        .inColumns(rivals.stream().map(SourceColumn::index).toList()));
+    }
+
+    Optional<SourceColumn> find(ExtractColumn field) {
+        return Optional.ofNullable(chosen.get(field));
+    }
+
+    /** The column of the tax id, followed by those that fill its gaps. */
+    List<SourceColumn> taxIds() {
+        return taxIds;
+    }
+
+    List<Question> questions() {
+        return questions;
+    }
+}

@@ -1,0 +1,147 @@
+package org.hito.results.base;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.hito.platform.BadInput;
+import org.hito.platform.TaxId;
+import org.hito.platform.TaxIdColumn;
+import org.hito.platform.TaxIdColumn.CheckDigit;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.mapping.Remark;
+import org.jspecify.annotations.Nullable;
+
+/** Interprets an extract with the answers given so far. An open question falls back on its assumption. */
+final class ExtractReading {
+
+    private static final String CHECK_DIGIT = "checkDigit";
+
+    private final ExtractFile file;
+    private final ExtractColumns columns;
+    private final ExtractStatuses statuses;
+    private final @Nullable CheckDigit checkDigit;
+
+    ExtractReading(ExtractFile file, Answers answers) {
+        answers.values().keySet().stream().filter(it -> !isKey(it)).findFirst().ifPresent(it -> {
+            throw new BadInput("problem.extract-answer", it);
+        });
+        this.file = file;
+        this.columns = new ExtractColumns(file, answers);
+        this.statuses = new ExtractStatuses(columns.find(ExtractColumn.STATUS).orElseThrow(), answers);
+        this.checkDigit = answers.get(CHECK_DIGIT, CheckDigit.class);
+    }
+
+    static boolean isKey(String key) {
+        return key.equals(CHECK_DIGIT)
+                || key.startsWith(ExtractStatuses.KEY)
+                || Stream.of(ExtractColumn.values()).anyMatch(it -> key.equals(ExtractColumns.KEY + it.field()));
+    }
+
+    /** The open and the answered ones. The choice of a column can raise further questions about its cells. */
+    List<Question> questions() {
+        List<Question> questions = new ArrayList<>(columns.questions());
+        SourceColumn nit = columns.taxIds().get(0);
+        if (nit.taxIds().checkDigit() == CheckDigit.UNCERTAIN) {
+            questions.add(checkDigitQuestion(nit));
+        }
+        questions.addAll(statuses.questions());
+        return questions;
+    }
+
+    private Question checkDigitQuestion(SourceColumn nit) {
+        String example = nit.taxIds().example();
+        return new Question(
+                CHECK_DIGIT,
+                Message.of("base.question.check-digit", nit.name(), example),
+                Stream.of(CheckDigit.INCLUDED, CheckDigit.ABSENT)
+                        .map(it -> new Question.Option(
+                                it.name(),
+                                Message.of(
+                                        "base.question.check-digit." + it.name(),
+                                        TaxIdColumn.read(example, it == CheckDigit.INCLUDED)
+                                                .orElseThrow()
+                                                .written())))
+                        .toList(),
+                checkDigit == null ? null : checkDigit.name(),
+                Remark.of("CHECK_DIGIT_ASSUMED", Message.of("base.warning.check-digit", nit.name(), example))
+                        .inColumns(List.of(nit.index())));
+    }
+
+    /** What was assumed for the open questions. */
+    List<Remark> assumptions() {
+        return questions().stream()
+                .filter(it -> it.answer() == null)
+                .flatMap(question -> Stream.ofNullable(question.assumption())
+                        .map(it -> new Remark(
+                                it.code(),
+                                it.text(),
+                                null,
+                                it.columns(),
+                                List.of(),
+                                question.key(),
+                                question.options().stream()
+                                        .map(Question.Option::value)
+                                        .toList())))
+                .toList();
+    }
+
+    /** @param stated by the user; it must not contradict the heading of the codes */
+    int revision(@Nullable Integer stated) {
+        SourceColumn codes = columns.find(ExtractColumn.ACTIVITY).orElseThrow();
+        Integer named = codes.revision();
+        if (named == null) {
+            return stated == null ? ClusterScope.REVISION : stated;
+        }
+        if (stated != null && !stated.equals(named)) {
+            throw new BadInput("problem.extract-other-revision", codes.name(), stated);
+        }
+        return named;
+    }
+
+    @Nullable
+    String declaredActive() {
+        return statuses.declaredActive();
+    }
+
+    FirmCounter.Count count(ClusterScope scope, Set<Long> participants, LocalDate asOf) {
+        if (!scope.chamberWords().isEmpty() && columns.find(ExtractColumn.CHAMBER).isEmpty()) {
+            throw new BadInput("problem.extract-no-chamber-column", scope.chambers());
+        }
+        statuses.requireActive();
+        FirmCounter counter = new FirmCounter(scope, participants, asOf);
+        file.forEachRow(cells -> counter.accept(new RegisterRow(
+                nit(cells),
+                statuses.of(value(ExtractColumn.STATUS, cells).orElse("")),
+                value(ExtractColumn.ACTIVITY, cells).orElse(null),
+                value(ExtractColumn.CHAMBER, cells).orElse(""),
+                value(ExtractColumn.RENEWED, cells).map(Integer::valueOf).orElse(null))));
+        return counter.result();
+    }
+
+    private Optional<String> value(ExtractColumn field, Function<SourceColumn, String> cells) {
+        return columns.find(field).map(cells).flatMap(field::value);
+    }
+
+    private @Nullable Long nit(Function<SourceColumn, String> cells) {
+        for (SourceColumn column : columns.taxIds()) {
+            CheckDigit verdict = checkDigit != null && column.equals(columns.taxIds().get(0))
+                    ? checkDigit
+                    : column.taxIds().checkDigit();
+            String cell = cells.apply(column);
+            // A number whose last digit does not fit is read whole, even if the others have a check digit.
+            Optional<TaxId.Typed> nit = TaxIdColumn.read(cell, verdict == CheckDigit.INCLUDED)
+                    .filter(TaxId.Typed::right)
+                    .or(() -> TaxId.read(cell));
+            if (nit.isPresent()) {
+                return FirmCounter.number(nit.get().taxId());
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,103 @@
+package org.hito.results.base;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.hito.platform.BadInput;
+import org.hito.platform.PlainName;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.mapping.Remark;
+import org.jspecify.annotations.Nullable;
+
+/** The meaning of each status in an extract. The user says what the unknown ones mean. */
+final class ExtractStatuses {
+
+    static final String KEY = "status.";
+
+    private static final int MAX_CACHED = 1_000;
+    private static final List<RegistrationStatus> CHOICES =
+            List.of(RegistrationStatus.ACTIVE, RegistrationStatus.CANCELLED, RegistrationStatus.OTHER);
+
+    private record Unknown(String text, int rows) {}
+
+    private final Map<String, Unknown> unknown = new LinkedHashMap<>();
+    private final Map<String, RegistrationStatus> cache = new HashMap<>();
+    private final SourceColumn column;
+    private final Answers answers;
+
+    /** A column of free text is no list of statuses, so it raises no questions. */
+    ExtractStatuses(SourceColumn column, Answers answers) {
+        this.column = column;
+        this.answers = answers;
+        column.texts().forEach((text, rows) -> {
+            if (!column.freeText() && RegistrationStatus.of(text).isEmpty()) {
+                unknown.merge(key(text), new Unknown(text, rows), (a, b) -> new Unknown(a.text, a.rows + b.rows));
+            }
+        });
+    }
+
+    private static String key(String status) {
+        return KEY + PlainName.of(status).toUpperCase(Locale.ROOT).replaceAll("\\W", "_");
+    }
+
+    RegistrationStatus of(String written) {
+        if (cache.size() == MAX_CACHED) {
+            cache.clear();
+        }
+        return cache.computeIfAbsent(written, it -> RegistrationStatus.of(it)
+                .or(() -> answer(key(it)))
+                .orElse(RegistrationStatus.OTHER));
+    }
+
+    private Optional<RegistrationStatus> answer(String key) {
+        return Optional.ofNullable(answers.get(key, RegistrationStatus.class));
+    }
+
+    List<Question> questions() {
+        return unknown.entrySet().stream()
+                .map(it -> new Question(
+                        it.getKey(),
+                        Message.of("base.question.status", it.getValue().text, it.getValue().rows),
+                        CHOICES.stream().map(Question.Option::of).toList(),
+                        answer(it.getKey())
+                                .map(given -> CHOICES.contains(given) ? given : RegistrationStatus.OTHER)
+                                .map(Enum::name)
+                                .orElse(null),
+                        Remark.of(
+                                        "STATUS_UNKNOWN",
+                                        Message.of("base.warning.status", it.getValue().text, it.getValue().rows))
+                                .inColumns(List.of(column.index()))))
+                .toList();
+    }
+
+    /** Leaving out the unanswered statuses is no usable default if that leaves no active row. */
+    void requireActive() {
+        List<String> open =
+                unknown.keySet().stream().filter(it -> answer(it).isEmpty()).toList();
+        if (!open.isEmpty() && column.texts().keySet().stream().noneMatch(it -> of(it) == RegistrationStatus.ACTIVE)) {
+            throw new BadInput(
+                    "problem.extract-statuses",
+                    unknown.values().stream()
+                            .map(it -> it.text + " (" + it.rows + ")")
+                            .collect(Collectors.joining(", ")),
+                    open.get(0),
+                    String.join(", ", open));
+        }
+    }
+
+    /** The statuses that count as active because the user said so, or null. */
+    @Nullable
+    String declaredActive() {
+        String active = unknown.values().stream()
+                .map(Unknown::text)
+                .filter(it -> of(it) == RegistrationStatus.ACTIVE)
+                .collect(Collectors.joining(", "));
+        return active.isEmpty() ? null : active;
+    }
+}

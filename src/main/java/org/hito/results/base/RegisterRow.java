@@ -1,0 +1,17 @@
+package org.hito.results.base;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One registration in an extract. Values that are missing or invalid are null.
+ *
+ * @param nit without its check digit
+ * @param code the four digits of the main activity
+ * @param renewed the last year of renewal
+ */
+record RegisterRow(
+        @Nullable Long nit,
+        RegistrationStatus status,
+        @Nullable String code,
+        String chamber,
+        @Nullable Integer renewed) {}

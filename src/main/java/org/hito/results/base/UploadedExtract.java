@@ -1,0 +1,22 @@
+package org.hito.results.base;
+
+import java.time.LocalDate;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** An extract that has been read but not counted yet. Whoever holds it must close it. */
+record UploadedExtract(
+        UUID id,
+        UUID initiative,
+        String fileName,
+        ExtractFile file,
+        LocalDate asOf,
+        String source,
+        @Nullable Integer ciiuRevision)
+        implements AutoCloseable {
+
+    @Override
+    public void close() {
+        file.close();
+    }
+}
