@@ -6,7 +6,9 @@ import java.time.YearMonth;
 public enum PeriodKind {
     MONTH(1),
     QUARTER(3),
-    SEMESTER(6);
+    SEMESTER(6),
+    TWO_MONTHS(2),
+    FOUR_MONTHS(4);
 
     private final int months;
 

@@ -15,19 +15,21 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Reads years, semesters, quarters and months as statistical offices publish them: {@code 202609}, {@code 2026M03}, {@code I-2024},
+ * Reads years and their parts as statistical offices publish them: {@code 202609}, {@code 2026M03}, {@code I-2024},
  * {@code 1er semestre 2026}, {@code Nov 21 - Ene 22}.
  */
 public final class TypedPeriod {
 
     private static final List<Pattern> ORDINALS =
-            patterns("i|primero?|first", "ii|segundo|second", "iii|tercero?|third", "iv|cuarto|fourth");
+            patterns("i|primero?|first", "ii|segundo|second", "iii|tercero?|third", "iv|cuarto|fourth", "v|quinto", "vi|sexto");
     private static final String ORDINAL = "(?<number>0?[1-9]|1[0-2]|"
-            + ORDINALS.stream().map(Pattern::pattern).collect(Collectors.joining("|"))
+            + ORDINALS.stream().limit(4).map(Pattern::pattern).collect(Collectors.joining("|"))
+            + "|(?:vi?|quinto|sexto)(?= bim)|(?<=bimestre )(?:vi?|quinto|sexto)"
             + ")[.°]?(?:er|ro|do|to|st|nd|rd|th|[ºo])?\\.?";
     private static final String ROMAN_NUMBER = "(?<number>iv|i{1,3})";
     private static final String KIND =
-            "(?<kind>trim(?:estre)?|tri|quarter|qtr|sem(?:estre|ester)?|half|mes|month|[tqshm])\\.?";
+            "(?<kind>trim(?:estre)?|tri|quarter|qtr|sem(?:estre|ester)?|half|mes|month"
+                    + "|cuat(?:r|rim|rimestre)?|bim(?:estre|ester)?|[tqshm])\\.?";
     private static final String MONTH = "(?<month>" + MONTH_NAME + ")\\.?";
     private static final String UNTIL = "(?: ?[-/] ?| a | to )";
     private static final String FROM = "(?<from>" + MONTH_NAME + ")\\.?";
@@ -43,7 +45,8 @@ public final class TypedPeriod {
             FULL_YEAR + GAP + ORDINAL + " ?" + KIND);
     private static final List<Pattern> ARABIC =
             patterns(FULL_YEAR + " ?[/.-] ?(?<number>\\d{1,2})", "(?<number>\\d{1,2}) ?[/.-] ?" + FULL_YEAR);
-    private static final List<Pattern> ROMAN = patterns(FULL_YEAR + GAP + ROMAN_NUMBER, ROMAN_NUMBER + GAP + FULL_YEAR);
+    private static final List<Pattern> ROMAN =
+            patterns(FULL_YEAR + GAP + "(?<number>iv|i{1,3}|vi?)", "(?<number>iv|i{1,3}|vi?)" + GAP + FULL_YEAR);
     private static final List<Pattern> SPANS = patterns(
             FROM + "(?:" + GAP + "(?:\\d{4}|\\d{2}))?" + UNTIL + MONTH + GAP + YEAR,
             FULL_YEAR + GAP + FROM + UNTIL + MONTH);
@@ -87,7 +90,7 @@ public final class TypedPeriod {
         ROMAN
     }
 
-    /** @param kind what a bare number counts; Roman numerals count quarters unless this is the semester */
+    /** @param kind what a bare number counts; Roman numerals count quarters if this is the month */
     static Optional<DateRange> read(String text, PeriodKind kind) {
         return match(YEARS, text)
                 .map(it -> DateRange.ofMonths(YearMonth.of(year(it), MONTHS_IN_YEAR), MONTHS_IN_YEAR))
@@ -110,6 +113,8 @@ public final class TypedPeriod {
     private static PeriodKind kind(String word) {
         return switch (word.charAt(0)) {
             case 'm' -> PeriodKind.MONTH;
+            case 'b' -> PeriodKind.TWO_MONTHS;
+            case 'c' -> PeriodKind.FOUR_MONTHS;
             case 's', 'h' -> PeriodKind.SEMESTER;
             default -> PeriodKind.QUARTER;
         };

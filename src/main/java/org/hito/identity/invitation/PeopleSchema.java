@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.TooLarge;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.ImportTarget;
@@ -90,7 +91,13 @@ class PeopleSchema implements ImportSchema {
                 keys.set(column, null);
             }
         }
+        AddressColumns.correct(sheet, keys);
         return keys;
+    }
+
+    @Override
+    public List<ColumnChoice> columnChoices(ImportTarget target, Sheet sheet, List<@Nullable String> proposed) {
+        return List.of(AddressColumns.choice(sheet, proposed));
     }
 
     /** Further columns of a field are read if they hold addresses, or if one heading is merged across them. */

@@ -10,16 +10,21 @@ import static org.hito.results.importing.MeasurementField.TAX_ID;
 import static org.hito.results.importing.MeasurementField.UNIT;
 import static org.hito.results.importing.MeasurementField.VALUE;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
 import org.hito.platform.PlainName;
+import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportTarget;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
@@ -32,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /** Proposes the field of each column from its heading and, where that says nothing, from its cells. */
 final class ColumnProposal {
     private static final int SAMPLE = 200;
+    private static final int MAX_RIVALS = 10;
     private static final Pattern SMALL_NUMBER = Pattern.compile("\\d{1,2}");
     /** In the first column this numbers the rows. Elsewhere it counts something. */
     private static final Pattern NUMBER = Pattern.compile("(?iu)n[uú]mero|number");
@@ -66,6 +72,10 @@ final class ColumnProposal {
 
         boolean isNumeric() {
             return mostly(NumberColumn::isNumber);
+        }
+
+        boolean isText() {
+            return isUnknown() && !sample.isEmpty() && !isNumeric() && !hasDates();
         }
 
         boolean hasYears() {
@@ -143,6 +153,7 @@ final class ColumnProposal {
             assign(indicatorColumn(periodsAcross), INDICATOR);
         }
         assign(groupColumn(), GROUP);
+        assign(dividingColumns(), GROUP);
         if (!hasValues) {
             assign(valueCandidates(), VALUE);
         }
@@ -262,7 +273,64 @@ final class ColumnProposal {
         return or(
                 first(it -> it.named() == null
                         && it.sample().stream().map(Cell::text).anyMatch(headings::excludesRow)),
-                first(it -> !firms && it.isNamed(GROUP)));
+                or(
+                        first(it -> !firms && it.isNamed(GROUP)),
+                        first(it -> !firms && it.isText() && headings.suggestsGroup(it.heading()))));
+    }
+
+    /** The takeout lists corrected measurements beside their corrections, and nothing divides those. */
+    private List<Column> dividingColumns() {
+        Set<String> labels = Stream.of(INDICATOR, DAY, FIRM, TAX_ID, UNIT, GROUP)
+                .map(Enum::name)
+                .collect(Collectors.toSet());
+        List<Integer> key = assigned.keySet().stream()
+                .filter(it -> labels.contains(assigned.get(it)))
+                .toList();
+        if (key.isEmpty() || sheet.header().contains(MeasurementCheck.TAKEOUT_HEADING)) {
+            return List.of();
+        }
+        List<Integer> candidates = indexes(free(it -> (it.isText() || it.isNamed(GROUP))
+                && !sheet.lines().isEmpty()
+                && !sheet.lines().get(0).cell(it.index()).isEmpty()));
+        return DividingColumns.find(sheet, key, candidates).stream()
+                .map(columns::get)
+                .toList();
+    }
+
+    /** The fields that other columns than the proposed ones could hold. */
+    List<ColumnChoice> choices(List<@Nullable String> proposed) {
+        Function<MeasurementField, List<Integer>> of = field -> IntStream.range(0, Math.min(proposed.size(), columns.size()))
+                .filter(it -> field.name().equals(proposed.get(it)))
+                .boxed()
+                .toList();
+        List<ColumnChoice> choices = new ArrayList<>(List.of(ColumnChoice.between(VALUE.name(), of.apply(VALUE))));
+        List<Integer> dates = of.apply(DAY);
+        if (!dates.isEmpty() && of.apply(PERIOD_VALUES).isEmpty()) {
+            List<Column> unused = columns.stream()
+                    .filter(it -> it.index() >= proposed.size() || proposed.get(it.index()) == null)
+                    .toList();
+            boolean named = dates.stream().anyMatch(it -> columns.get(it).isNamed(DAY));
+            choices.add(0, new RivalDates(sheet).choice(dates, otherDates(unused, named)));
+        }
+        return choices;
+    }
+
+    /** @param named whether the proposed date has a known heading, which only a similar heading can rival */
+    private Stream<List<Integer>> otherDates(List<Column> unused, boolean named) {
+        Predicate<Column> suggested =
+                it -> it.isNamed(DAY) || it.isUnknown() && headings.suggestsDate(it.heading());
+        Stream<List<Integer>> single = unused.stream()
+                .filter(it -> it.hasDates() && (suggested.test(it) || !named && it.isUnknown() && !it.isNumeric()))
+                .limit(MAX_RIVALS)
+                .map(it -> List.of(it.index()));
+        List<Column> parts = unused.stream()
+                .filter(it -> !it.hasDates() && (hasPartsOfYear(it) || suggested.test(it) && it.hasYears()))
+                .toList();
+        return parts.stream().anyMatch(Column::hasYears) ? Stream.concat(single, Stream.of(indexes(parts))) : single;
+    }
+
+    private static List<Integer> indexes(List<Column> columns) {
+        return columns.stream().map(Column::index).toList();
     }
 
     /** If several columns could be the value, all are proposed, and the user has to choose. */

@@ -32,6 +32,9 @@ import org.springframework.stereotype.Component;
 /** Validates the values of a file against the indicators, the register of firms and the stored measurements. */
 @Component
 class MeasurementCheck {
+    /** A heading that only the takeout's list of measurements has. */
+    static final String TAKEOUT_HEADING = "recorded_at";
+
     private static final int MAX_SOURCE = 200;
     private static final BigDecimal MAX_VALUE = BigDecimal.valueOf(1_000_000_000_000L);
 
@@ -59,7 +62,7 @@ class MeasurementCheck {
                 .map(Measurement::id)
                 .collect(Collectors.toSet());
         // The takeout also lists the measurements that were replaced. They must not come back.
-        Stream<Measurement> known = mapping.sheet().sheet().header().contains("recorded_at")
+        Stream<Measurement> known = mapping.sheet().sheet().header().contains(TAKEOUT_HEADING)
                 ? measurements.history(initiative).stream()
                 : stored.values().stream().flatMap(List::stream);
         Map<Slot, List<Measurement>> bySlot =

@@ -24,6 +24,6 @@ enum MeasurementField {
     ImportField field() {
         ImportField field = ImportField.of(
                 this, this == VALUE || this == PERIOD_VALUES ? ImportField.Type.NUMBER : ImportField.Type.TEXT);
-        return this == DAY || this == PERIOD_VALUES ? field.asRepeatable() : field;
+        return this == DAY || this == GROUP || this == PERIOD_VALUES ? field.asRepeatable() : field;
     }
 }

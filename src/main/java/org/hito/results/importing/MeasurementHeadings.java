@@ -37,6 +37,9 @@ final class MeasurementHeadings {
     private final Pattern valueWords;
     private final Pattern excludedWords;
     private final Pattern rowNumbers;
+    private final Pattern groupWords;
+    private final Pattern plannedWords;
+    private final Pattern executedWords;
 
     MeasurementHeadings(MessageSource texts, IndicatorNames indicators) {
         this.indicators = indicators;
@@ -45,6 +48,9 @@ final class MeasurementHeadings {
         valueWords = words(texts, "measurement.import.words.value");
         excludedWords = words(texts, "measurement.import.words.excluded");
         rowNumbers = words(texts, "measurement.import.words.row-number");
+        groupWords = words(texts, "MeasurementField.GROUP.also");
+        plannedWords = words(texts, "measurement.import.words.planned");
+        executedWords = words(texts, "measurement.import.words.executed");
     }
 
     private static Pattern words(MessageSource texts, String key) {
@@ -69,22 +75,31 @@ final class MeasurementHeadings {
         return !indicators.knows(heading) && dateWords.matcher(plain(heading)).find();
     }
 
+    /** Whether the heading mentions a place or the like, as "Country name" does. */
+    boolean suggestsGroup(String heading) {
+        return fields.find(heading) == MeasurementField.GROUP
+                || groupWords.matcher(plain(heading)).find();
+    }
+
     boolean suggestsValue(String heading) {
         return fields.find(heading) == VALUE
                 || valueWords.matcher(plain(heading)).find();
     }
 
-    /** Whether the heading names numbers that are not measurements: a baseline, a target, a variation, a code or a row number. */
+    /** Whether the heading names numbers that are not measurements: a baseline, a target, a budget, a variation, a code or a row number. */
     boolean isExcluded(String heading) {
         String plain = plain(heading);
         return !indicators.knows(heading)
                 && (excludedWords.matcher(plain).find()
-                        || rowNumbers.matcher(plain).matches());
+                        || rowNumbers.matcher(plain).matches()
+                        || plannedWords.matcher(plain).find()
+                                && !executedWords.matcher(plain).find());
     }
 
     /** Whether a cell marks its row as a target, a baseline or the like. */
     boolean excludesRow(String label) {
-        return excludedWords.matcher(plain(label)).matches();
+        return excludedWords.matcher(plain(label)).matches()
+                || plannedWords.matcher(plain(label)).matches();
     }
 
     /** Reads headings such as "2024 / III", "Ventas 2024" and "2024 / Valor". The result may be no period at all. */

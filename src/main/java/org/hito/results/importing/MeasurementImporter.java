@@ -4,14 +4,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.command.InputChecks;
 import org.hito.form.FieldError;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
+import org.hito.platform.TooLarge;
 import org.hito.results.indicator.Indicators;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.spreadsheet.upload.Importer;
 import org.hito.spreadsheet.upload.Imports;
@@ -80,7 +83,7 @@ public class MeasurementImporter implements Importer {
         if (!initiative.equals(upload.scope())) {
             throw new NotFound("problem.import-not-found");
         }
-        return check.preview(initiative, upload.mapping());
+        return withinLimit(initiative, upload.mapping());
     }
 
     /** Previews a file without storing it. */
@@ -98,11 +101,27 @@ public class MeasurementImporter implements Importer {
     }
 
     private MeasurementPreview withValues(UUID initiative, Mapping mapping) {
-        MeasurementPreview preview = check.preview(initiative, mapping);
+        MeasurementPreview preview = withinLimit(initiative, mapping);
         if (preview.values().isEmpty()) {
             checks.reject(
                     RecordLines.NAME, List.of(new FieldError("lines", "required", Map.of("kind", "measurements"))));
         }
         return preview;
+    }
+
+    /** If all blocks together have too many values, the error names the blocks to choose from. */
+    private MeasurementPreview withinLimit(UUID initiative, Mapping mapping) {
+        try {
+            return check.preview(initiative, mapping);
+        } catch (TooLarge limit) {
+            Question blocks = mapping.blockQuestion();
+            if (blocks == null || !blocks.open()) {
+                throw limit;
+            }
+            throw new TooLarge(
+                    "problem.measurement-count-blocks",
+                    ValueCells.MAX_VALUES,
+                    blocks.options().stream().map(Question.Option::value).collect(Collectors.joining("; ")));
+        }
     }
 }

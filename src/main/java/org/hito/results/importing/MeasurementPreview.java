@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.form.FieldError;
+import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportWarning;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Mapping;
@@ -52,7 +53,10 @@ public record MeasurementPreview(Mapping mapping, List<CheckedValue> values, Lis
     /** Every warning for the API, which has no step that shows the columns. */
     public List<ImportWarning> warnings(MessageSource texts) {
         Stream<Remark> problems = mapping.problems().stream().map(it -> Remark.of("COLUMNS_UNCLEAR", it));
-        return Stream.of(problems, valueColumn(), mapping.remarks().stream(), remarks.stream())
+        // the API asks for the value column with its own parameter
+        Stream<Remark> aboutMapping =
+                mapping.remarks().stream().filter(it -> !ColumnChoice.key(VALUE.name()).equals(it.question()));
+        return Stream.of(problems, valueColumn(), aboutMapping, remarks.stream())
                 .flatMap(it -> it)
                 .map(it -> it.in(texts))
                 .toList();

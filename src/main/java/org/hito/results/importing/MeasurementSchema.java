@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportField;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.ImportTarget;
@@ -114,6 +115,16 @@ public final class MeasurementSchema implements ImportSchema {
     @Override
     public List<@Nullable String> proposeColumns(ImportTarget target, Sheet sheet, Answers answers) {
         return new ColumnProposal(target, sheet, headings, indicators).propose(answers.get(VALUE_COLUMN_ANSWER));
+    }
+
+    @Override
+    public List<ColumnChoice> columnChoices(ImportTarget target, Sheet sheet, List<@Nullable String> proposed) {
+        return new ColumnProposal(target, sheet, headings, indicators).choices(proposed);
+    }
+
+    @Override
+    public boolean readsOneBlock() {
+        return true;
     }
 
     @Override

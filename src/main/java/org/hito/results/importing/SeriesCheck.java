@@ -84,6 +84,9 @@ final class SeriesCheck {
             findings.add(Findings.Kind.REPEATED, row);
             return value.with(CheckedValue.Outcome.REPEATED, List.of());
         }
+        if (value.replaced() != null) {
+            findings.add(Findings.Kind.REPLACES, row);
+        }
         if (usual.excludes(value.measurement().value())) {
             findings.add(Findings.Kind.OUTLIER, row);
             return value.asOutlier();

@@ -15,9 +15,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.TooLarge;
@@ -32,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Unpivots a table of any supported layout into one entry for each value. */
 final class ValueCells {
-    private static final int MAX_VALUES = Sheet.MAX_LINES;
+    static final int MAX_VALUES = Sheet.MAX_LINES;
     private static final Pattern SCALE =
             Pattern.compile("(?iu)\\b(miles de millones|miles|millones|thousands|millions)\\b( (de|of) \\p{L}+)?");
     private static final Pattern UNIT_NAME = Pattern.compile("(?iu)%|\\b(usd|cop|eur|pesos|d[oó]lares|euros)\\b");
@@ -74,13 +76,13 @@ final class ValueCells {
         // In a plain list, a blank value is an omission. In a series, it is a gap.
         boolean list = mapped.has(VALUE.name()) && mapped.has(INDICATOR.name());
         // Under a heading for places, Meta is a department and not a target.
-        boolean kindsOfRow =
-                mapped.has(GROUP.name()) && mapped.target().headings().find(mapped.heading(GROUP.name())) == null;
+        List<Integer> kindsOfRow = mapped.columns(GROUP.name()).stream()
+                .filter(it -> !headings.suggestsGroup(mapped.sheet().header().get(it)))
+                .toList();
         List<ValueCell> cells = new ArrayList<>();
         for (int index = 0; index < mapped.sheet().lines().size(); index++) {
             Sheet.Line line = mapped.sheet().lines().get(index);
-            if (kindsOfRow
-                    && headings.excludesRow(mapped.cell(line, GROUP.name()).text())) {
+            if (kindsOfRow.stream().map(line::cell).anyMatch(headings::excludesRow)) {
                 findings.add(Findings.Kind.NOT_MEASURED, line.number());
                 continue;
             }
@@ -115,7 +117,23 @@ final class ValueCells {
     private List<Source> sources() {
         return isValueColumnOpen(mapped)
                 ? List.of(new Source(null, "", "", null, ""))
-                : valueColumns(mapped).stream().map(this::source).toList();
+                : withoutLoneCaption(valueColumns(mapped).stream().map(this::source).toList());
+    }
+
+    /** One caption above some periods of a series is a note, such as the base of an index, unless a period repeats. */
+    private List<Source> withoutLoneCaption(List<Source> sources) {
+        Set<String> captions = sources.stream().map(Source::caption).collect(Collectors.toSet());
+        long periodCount = sources.stream()
+                .map(it -> it.series() + " " + (it.period() == null ? "" : it.period().text()))
+                .distinct()
+                .count();
+        if (captions.size() != 2 || !captions.remove("") || periodCount < sources.size()) {
+            return sources;
+        }
+        findings.caption(captions.iterator().next());
+        return sources.stream()
+                .map(it -> new Source(it.column(), it.series(), "", it.period(), it.unit()))
+                .toList();
     }
 
     /** The first cell of a merged range is marked as a copy too, because its value belongs to no single period. */
@@ -160,7 +178,10 @@ final class ValueCells {
         Function<MeasurementField, String> text =
                 it -> mapped.cell(line, it.name()).text();
         boolean namedInRow = source.series().isEmpty() && mapped.has(INDICATOR.name());
-        String group = text.apply(GROUP);
+        String group = mapped.columns(GROUP.name()).stream()
+                .map(it -> label(it, index).text())
+                .filter(it -> !it.isEmpty())
+                .collect(Collectors.joining(" · "));
         return new ValueCell(
                 line.number(),
                 source.column(),

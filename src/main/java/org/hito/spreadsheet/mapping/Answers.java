@@ -21,6 +21,7 @@ public record Answers(Map<String, String> values) {
 
     public static final String SHEET = "sheet";
     public static final String HEADING_ROW = "headingRow";
+    public static final String BLOCK = "block";
     public static final String DECIMAL = "decimal";
     public static final String DATE_ORDER = "dateOrder";
     public static final String PERIOD_KIND = "periodKind";
@@ -61,9 +62,9 @@ public record Answers(Map<String, String> values) {
         return new Answers(kept);
     }
 
-    /** The answers that select sheets and their heading row. */
+    /** The answers that select sheets, their heading row and their block. */
     public Answers aboutSheets() {
-        return only(key -> key.startsWith(SHEET) || key.equals(HEADING_ROW));
+        return only(key -> key.startsWith(SHEET) || key.equals(HEADING_ROW) || key.equals(BLOCK));
     }
 
     public @Nullable String get(String key) {

@@ -13,4 +13,9 @@ public record ColumnChoice(String field, List<List<Integer>> candidates) {
     public static ColumnChoice between(String field, List<Integer> columns) {
         return new ColumnChoice(field, columns.stream().map(List::of).toList());
     }
+
+    /** The key of the answer, for an importer with one target. */
+    public static String key(String field) {
+        return ColumnQuestion.KEY + field;
+    }
 }

@@ -24,6 +24,11 @@ public interface ImportSchema {
         return workbook.sheet(this::knownHeadings, name, headingRow);
     }
 
+    /** Whether stacked tables, such as one for each city, are alternatives. Otherwise they are parts of one list. */
+    default boolean readsOneBlock() {
+        return false;
+    }
+
     /** Selects the sheets of a file, if there are several targets. */
     default List<Sheet> sheets(Workbook workbook) {
         return workbook.sheets(this::knownHeadings);

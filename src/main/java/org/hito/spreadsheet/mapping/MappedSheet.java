@@ -14,10 +14,13 @@ import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.PeriodKind;
 import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.table.LeftOut;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.Convention;
 import org.hito.spreadsheet.value.DateColumn;
+import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.NumberColumn;
+import org.hito.spreadsheet.value.SwappedDates;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 
@@ -25,6 +28,9 @@ import org.springframework.context.i18n.LocaleContextHolder;
 public final class MappedSheet {
 
     private static final String COLUMN = "column";
+
+    /** The cells from which a notation is decided. No importer accepts more values for one field. */
+    private static final int MAX_SAMPLE = 2 * Sheet.MAX_LINES;
 
     private final Sheet sheet;
     private final ImportTarget target;
@@ -140,6 +146,12 @@ public final class MappedSheet {
     public DateColumn dates(List<Integer> columns, String heading, List<Cell> cells) {
         return DateColumn.of(
                 heading,
+                Stream.concat(
+                                sheet.header().stream(),
+                                sheet.left().stream()
+                                        .filter(it -> it.kind() == LeftOut.Kind.TITLE)
+                                        .map(LeftOut::words))
+                        .toList(),
                 cells,
                 answer(Answers.DATE_ORDER, columns, DateOrder.class),
                 answer(Answers.PERIOD_KIND, columns, PeriodKind.class));
@@ -223,6 +235,22 @@ public final class MappedSheet {
                 .distinct();
     }
 
+    /** The columns in which a spreadsheet program may have swapped day and month. */
+    Stream<Remark> swappedDates() {
+        return IntStream.range(0, fields.size()).boxed().flatMap(column -> {
+            ImportField field = field(column);
+            List<Integer> rows = field == null || field.type() == ImportField.Type.NUMBER
+                    ? List.of()
+                    : SwappedDates.rows(sheet, column);
+            Message text = Message.of("import.warning.DATES_SWAPPED", name(column), RowRanges.of(rows));
+            return rows.isEmpty()
+                    ? Stream.empty()
+                    : Stream.of(Remark.of("DATES_SWAPPED", text)
+                            .inColumns(List.of(column))
+                            .inRows(rows));
+        });
+    }
+
     /** Required fields without a column, and single fields with several. */
     List<Message> problems() {
         List<Message> problems = new ArrayList<>();
@@ -244,7 +272,7 @@ public final class MappedSheet {
         }
         Map<C, String> readings = convention.readings(LocaleContextHolder.getLocale());
         Function<C, Message> label =
-                it -> Message.of(readingKey(it, convention.example()), readings.getOrDefault(it, convention.example()));
+                it -> reading(it, convention.example(), readings.getOrDefault(it, convention.example()));
         Message assumption = Message.of(
                 "import.warning.assumed", span(columns), convention.example(), label.apply(convention.value()));
         return Stream.of(new Question(
@@ -258,13 +286,10 @@ public final class MappedSheet {
                 Remark.of(code, assumption).inColumns(columns)));
     }
 
-    /** A decimal sign is described by what it makes of the separator in the example. */
-    private static String readingKey(Enum<?> option, String example) {
-        if (option instanceof DecimalSign sign) {
-            boolean comma = example.matches("(?s).*\\d,\\d.*");
-            return comma == (sign == DecimalSign.COMMA) ? "import.reading.decimals" : "import.reading.thousands";
-        }
-        return "import.reading." + option.name();
+    private static Message reading(Enum<?> option, String example, String exact) {
+        return option instanceof DecimalSign sign
+                ? DecimalWording.of(sign, example, exact)
+                : Message.of("import.reading." + option.name(), exact);
     }
 
     /** The answer for one of the columns, or else the one for the whole file. */
@@ -285,7 +310,8 @@ public final class MappedSheet {
     private List<Cell> cells(List<Integer> columns) {
         return columns.stream()
                 .flatMap(it -> sheet.column(it).stream())
-                .filter(it -> !it.blank())
+                .filter(it -> !NoValue.is(it))
+                .limit(MAX_SAMPLE)
                 .toList();
     }
 }

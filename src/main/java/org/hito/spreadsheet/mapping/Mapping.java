@@ -9,9 +9,12 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
+import org.hito.platform.TooLarge;
+import org.hito.spreadsheet.table.Block;
 import org.hito.spreadsheet.table.LeftOut;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
 /** How the sheets and columns of an upload are understood, and what is still open. It uses no database. */
@@ -31,6 +34,7 @@ public final class Mapping {
     private final List<MappedSheet> sheets = new ArrayList<>();
     private final List<SheetChoice> choices = new ArrayList<>();
     private final Map<MappedSheet, List<Question>> questions = new HashMap<>();
+    private @Nullable Question blockQuestion;
 
     private Mapping(ImportSchema schema, List<Workbook> workbooks, Answers answers) {
         this.schema = schema;
@@ -41,12 +45,34 @@ public final class Mapping {
     public static Mapping of(ImportSchema schema, List<Workbook> workbooks, Answers answers) {
         Mapping mapping = new Mapping(schema, workbooks, answers);
         if (mapping.singleSheet()) {
-            Sheet sheet = schema.sheet(workbooks.get(0), answers.get(Answers.SHEET), answers.headingRow());
+            Sheet sheet = mapping.chooseSheet(workbooks.get(0));
             mapping.sheets.add(new MappedSheet(sheet, schema.targets().get(0), schema, answers, ""));
         } else {
             workbooks.forEach(it -> schema.sheets(it).forEach(mapping::assignTarget));
         }
         return mapping;
+    }
+
+    private Sheet chooseSheet(Workbook workbook) {
+        Sheet whole = schema.sheet(workbook, answers.get(Answers.SHEET), answers.headingRow());
+        List<Block> blocks = schema.readsOneBlock() ? workbook.blocks(whole, schema::knownHeadings) : List.of();
+        if (blocks.isEmpty()) {
+            return whole;
+        }
+        BlockChoice choice = new BlockChoice(blocks, whole, answers);
+        blockQuestion = choice.question();
+        return choice.chosen()
+                .map(it -> schema.sheet(workbook.only(it), whole.name(), it.headingRow()))
+                .orElse(whole);
+    }
+
+    /** Which of several stacked tables to read. It comes first, because columns and other questions depend on it. */
+    public @Nullable Question blockQuestion() {
+        return blockQuestion;
+    }
+
+    public boolean awaitsBlock() {
+        return blockQuestion != null && blockQuestion.open();
     }
 
     private void assignTarget(Sheet sheet) {
@@ -103,9 +129,21 @@ public final class Mapping {
 
     public List<Question> questions(MappedSheet sheet) {
         return questions.computeIfAbsent(
-                sheet, it -> Stream.of(it.columnQuestions(), schema.questions(it).stream(), it.conventionQuestions())
-                        .flatMap(questions -> questions)
+                sheet, it -> Stream.concat(Stream.ofNullable(blockQuestion), questionsAboutContent(it))
                         .toList());
+    }
+
+    /** The size limits of an importer apply to the chosen block, so they must not prevent that choice. */
+    private Stream<Question> questionsAboutContent(MappedSheet sheet) {
+        try {
+            return Stream.of(sheet.columnQuestions(), schema.questions(sheet).stream(), sheet.conventionQuestions())
+                    .flatMap(it -> it);
+        } catch (TooLarge limit) {
+            if (awaitsBlock()) {
+                return Stream.empty();
+            }
+            throw limit;
+        }
     }
 
     public List<Question> openQuestions() {
@@ -170,9 +208,11 @@ public final class Mapping {
     public List<Remark> remarks() {
         List<Remark> remarks = new ArrayList<>();
         for (MappedSheet mapped : sheets) {
-            Stream.concat(
+            Stream.of(
                             questions(mapped).stream().filter(Question::open).map(Question::unanswered),
+                            mapped.swappedDates(),
                             unusedColumns(mapped))
+                    .flatMap(it -> it)
                     .forEach(it -> remarks.add(it.inSheet(mapped.sheet().name())));
         }
         remarks.addAll(leftOut());

@@ -1,5 +1,6 @@
 package org.hito.spreadsheet.mapping;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,7 +27,14 @@ public record Question(
     }
 
     public Optional<Option> chosen() {
-        return options.stream().filter(it -> it.value().equals(answer)).findFirst();
+        return options.stream()
+                .filter(it -> answer != null && tight(it.value()).equals(tight(answer)))
+                .min(Comparator.comparing(it -> !it.value().equals(answer)));
+    }
+
+    /** The API splits its parameter at commas, which drops the spaces around them. */
+    private static String tight(String value) {
+        return value.replace(", ", ",").replace(" ,", ",");
     }
 
     public boolean open() {

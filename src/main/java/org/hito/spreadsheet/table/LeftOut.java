@@ -29,7 +29,9 @@ public record LeftOut(Kind kind, int line, String words) {
         /** A row with a formula that has no saved result. The cell is read as an error. */
         UNCALCULATED,
         /** The first row with a number that is shown in thousands or millions. The full number is read. */
-        SCALED
+        SCALED,
+        /** A text file from DOS or an old Mac. The words are an example of how its accents were read. */
+        RARE_ENCODING
     }
 
     public LeftOut {

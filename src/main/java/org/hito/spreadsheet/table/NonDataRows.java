@@ -47,9 +47,13 @@ final class NonDataRows {
         boolean across = width - first > 1
                 && row.typed(width - 1).copy()
                 && row.cell(width - 1).equals(row.cell(first));
-        return (across || LABELLED_NOTE.matcher(row.words()).lookingAt())
+        return (across || isLabelledNote(row))
                 && row.hasOwnValue(first)
                 && row.filled() == 1;
+    }
+
+    static boolean isLabelledNote(Line row) {
+        return LABELLED_NOTE.matcher(row.words()).lookingAt();
     }
 
     /** The index of the first of the footnotes that end the rows, or their number if there are none. */

@@ -192,6 +192,11 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
         return (column < 26 ? "" : letter(column / 26 - 1)) + (char) ('A' + column % 26);
     }
 
+    /** Whether reading stopped at a table with other headings. */
+    public boolean stopsAtOtherTable() {
+        return left.stream().anyMatch(it -> it.kind() == LeftOut.Kind.OTHER_TABLE);
+    }
+
     public void mustHaveLines() {
         if (lines.isEmpty()) {
             throw new BadInput("problem.sheet-no-lines");

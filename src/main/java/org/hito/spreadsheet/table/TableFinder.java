@@ -97,11 +97,18 @@ final class TableFinder {
         return rows.stream().map(Line::cells).toList();
     }
 
+    /** Whether a row repeats the first heading row, or starts other headings. */
+    boolean startsAgain(Line row, Line top) {
+        boolean startsLikeHeading = row.words().equals(top.words());
+        return startsLikeHeading && row.cells().equals(top.cells()) || startsTable(row, top, startsLikeHeading);
+    }
+
     private boolean startsTable(Line row, Line top, boolean startsLikeHeading) {
         if (startsLikeHeading) {
             int score = finder.score(row);
             return score > 1 && score * 2L > row.filled()
-                    || row.words().equals(top.words()) && hasYear(top) && hasYear(row);
+                    || row.words().equals(top.words())
+                            && (hasYear(top) && hasYear(row) || score > 1 && score >= finder.score(top));
         }
         return row.firstColumn() > 0 && row.firstColumn() == top.firstColumn() && onlyYears(row) && onlyYears(top);
     }
@@ -124,7 +131,7 @@ final class TableFinder {
         List<Line> spread = Headings.spread(onlyColumns(used, headings));
         List<String> header = Headings.joined(spread, used.length(), known);
         grid.remarks().stream()
-                .filter(it -> read.contains(it.line()) || it.kind() == Kind.SCALED)
+                .filter(it -> read.contains(it.line()) || it.kind() == Kind.SCALED || it.kind() == Kind.RARE_ENCODING)
                 .forEach(left::add);
         grid.hiddenColumns().stream()
                 .filter(used::get)

@@ -37,6 +37,22 @@ public record Workbook(List<Grid> grids) {
                         .toList());
     }
 
+    /** The tables that are stacked in one of the sheets. */
+    public List<Block> blocks(Sheet sheet, ToIntFunction<List<String>> known) {
+        return grids.stream()
+                .filter(it -> it.name().equals(sheet.name()))
+                .findFirst()
+                .map(it -> Block.in(it, sheet, known))
+                .orElse(List.of());
+    }
+
+    /** This file without the other blocks of the block's sheet. */
+    public Workbook only(Block block) {
+        return new Workbook(grids.stream()
+                .map(it -> it.name().equals(block.grid().name()) ? block.grid() : it)
+                .toList());
+    }
+
     /** Every visible sheet. */
     public List<Sheet> sheets(ToIntFunction<List<String>> known) {
         return grids.stream()

@@ -33,12 +33,18 @@ public record ImportOptions(
 
     public Answers toAnswers() {
         Map<String, String> single = new HashMap<>();
+        String key = null;
         for (String pair : Objects.requireNonNullElse(answer, List.<String>of())) {
             Matcher parts = ANSWER.matcher(pair);
-            if (!parts.matches()) {
+            if (parts.matches()) {
+                key = parts.group(1);
+                single.put(key, parts.group(2));
+            } else if (key != null && pair.chars().noneMatch(Character::isISOControl)) {
+                // Spring splits a single parameter at its commas, also within a value such as "Bogotá, D.C."
+                single.merge(key, "," + pair, String::concat);
+            } else {
                 throw new BadInput("problem.import-answer-format", pair);
             }
-            single.put(parts.group(1), parts.group(2));
         }
         return new Answers(single)
                 .with(Answers.DECIMAL, decimal)

@@ -1,13 +1,9 @@
 package org.hito.spreadsheet.value;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.regex.Pattern;
 import org.hito.form.typed.DateOrder;
 import org.hito.form.typed.DateRange;
 import org.hito.form.typed.Marks;
@@ -22,10 +18,18 @@ public final class DateColumn {
 
     private static final LocalDate START_OF_1904 = LocalDate.of(1904, 1, 1);
 
+    private static final Pattern NUMBERED_WEEK =
+            Pattern.compile("(?i)\\d{4}[ /.-]*[swq]?\\d{1,2}(?<!^\\d{5})|[swq]?\\d{1,2}[ /.-]+\\d{4}|\\d{4}[ /.-]+[iv]+");
+
+    /** The time of day in a spreadsheet's count of days. */
+    private static final Pattern TIME_OF_SERIAL = Pattern.compile("(?<=^[3-6]\\d{4})[.,]\\d+$");
+
     private final Convention<DateOrder> order;
     private final Convention<PeriodKind> periodKind;
+    private final boolean weeks;
 
-    private DateColumn(Convention<DateOrder> order, Convention<PeriodKind> periodKind) {
+    private DateColumn(Convention<DateOrder> order, Convention<PeriodKind> periodKind, boolean weeks) {
+        this.weeks = weeks;
         this.order = order;
         this.periodKind = periodKind;
     }
@@ -33,6 +37,16 @@ public final class DateColumn {
     /** Unless it is answered or settled, the day comes first, {@code 2025-2} is a month and {@code 2025-II} is a quarter. */
     public static DateColumn of(
             String heading, List<Cell> cells, @Nullable DateOrder order, @Nullable PeriodKind kind) {
+        return of(heading, List.of(), cells, order, kind);
+    }
+
+    /** @param context other headings and the titles of the sheet, which may mention the length of its periods */
+    public static DateColumn of(
+            String heading,
+            List<String> context,
+            List<Cell> cells,
+            @Nullable DateOrder order,
+            @Nullable PeriodKind kind) {
         List<String> texts = cells.stream()
                 .filter(it -> it.date() == null)
                 .map(Cell::text)
@@ -46,43 +60,8 @@ public final class DateColumn {
                         order,
                         (text, it) -> TypedDay.read(text, it, PeriodKind.MONTH).map(DateRange::last),
                         ValueText::date),
-                decideKind(heading, texts, kind));
-    }
-
-    private static Convention<PeriodKind> decideKind(String heading, List<String> texts, @Nullable PeriodKind answer) {
-        Map<TypedPeriod.Numeral, List<String>> numbered = new EnumMap<>(TypedPeriod.Numeral.class);
-        texts.forEach(
-                text -> TypedPeriod.numeral(text).ifPresent(it -> numbered.computeIfAbsent(it, key -> new ArrayList<>())
-                        .add(text)));
-        List<String> periods = numbered.values().stream().flatMap(List::stream).toList();
-        List<PeriodKind> options = numbered.keySet().equals(Set.of(TypedPeriod.Numeral.ROMAN))
-                ? List.of(PeriodKind.QUARTER, PeriodKind.SEMESTER)
-                : List.of(PeriodKind.values());
-        Convention<PeriodKind> byCells = Convention.decide(
-                periods,
-                options,
-                answer,
-                (text, it) -> TypedDay.read(text, DateOrder.DMY, it).map(DateRange::last),
-                ValueText::date);
-        if (!byCells.assumed()) {
-            return byCells;
-        }
-        // Months are often padded with a zero. Quarters and semesters rarely are, and then they start again each year.
-        boolean paddedMonths = numbered.containsKey(TypedPeriod.Numeral.TWO_DIGITS) && inOneYear(periods);
-        return PeriodParts.kindNamedBy(heading)
-                .or(() -> paddedMonths ? Optional.of(PeriodKind.MONTH) : Optional.empty())
-                .filter(byCells.readings(Locale.ROOT)::containsKey)
-                .map(it -> Convention.of(it, Convention.Basis.SETTLED))
-                .orElse(byCells);
-    }
-
-    private static boolean inOneYear(List<String> periods) {
-        return periods.stream()
-                        .flatMap(it -> anyReading(it).stream())
-                        .map(it -> it.last().getYear())
-                        .distinct()
-                        .count()
-                == 1;
+                new PeriodKinds(texts).decide(heading, context, kind),
+                PeriodParts.namesWeeks(heading));
     }
 
     /** Whether the cell is a date or a period under any convention. */
@@ -93,7 +72,10 @@ public final class DateColumn {
     static Optional<DateRange> anyReading(String marked) {
         String text = Marks.strip(marked);
         return TypedDay.read(text, DateOrder.DMY, PeriodKind.MONTH)
-                .or(() -> TypedDay.read(text, DateOrder.MDY, PeriodKind.MONTH));
+                .or(() -> TypedDay.read(text, DateOrder.MDY, PeriodKind.MONTH))
+                .or(() -> text.indexOf('V') < 0 && text.indexOf('v') < 0
+                        ? Optional.empty()
+                        : TypedDay.read(text, DateOrder.DMY, PeriodKind.TWO_MONTHS));
     }
 
     public Convention<DateOrder> order() {
@@ -104,7 +86,8 @@ public final class DateColumn {
         return periodKind;
     }
 
-    public Reading<DateRange> read(Cell cell) {
+    public Reading<DateRange> read(Cell written) {
+        Cell cell = new Cell(TIME_OF_SERIAL.matcher(written.text()).replaceFirst(""), written.type(), written.copy());
         LocalDate stored = cell.type() == Cell.Type.NUMBER_1904 && TypedDay.isSerial(cell.text())
                 ? START_OF_1904.plusDays(Long.parseLong(cell.text()))
                 : cell.date();
@@ -119,6 +102,9 @@ public final class DateColumn {
             return Reading.unread(cell, ValueError.NOT_A_DATE);
         }
         String text = Marks.strip(cell.text());
+        if (weeks && NUMBERED_WEEK.matcher(text).matches()) {
+            return Reading.unread(cell, ValueError.NUMBERED_WEEK);
+        }
         return TypedDay.read(text, order.value(), periodKind.value())
                 .map(it -> Reading.of(it, !text.equals(cell.text())))
                 .orElseGet(() -> Reading.unread(cell, errorOf(text)));

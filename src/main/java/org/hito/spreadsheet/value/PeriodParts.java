@@ -26,18 +26,23 @@ public final class PeriodParts {
     /** Separates parts that do not form a period. */
     static final String UNJOINED = " · ";
 
-    private static final Map<String, PeriodKind> KINDS = Map.of(
-            "mes", PeriodKind.MONTH,
-            "month", PeriodKind.MONTH,
-            "mm", PeriodKind.MONTH,
-            "trimestre", PeriodKind.QUARTER,
-            "trim", PeriodKind.QUARTER,
-            "quarter", PeriodKind.QUARTER,
-            "semestre", PeriodKind.SEMESTER,
-            "semester", PeriodKind.SEMESTER,
-            "half", PeriodKind.SEMESTER);
+    private static final Map<String, PeriodKind> KINDS = Map.ofEntries(
+            Map.entry("mes", PeriodKind.MONTH),
+            Map.entry("month", PeriodKind.MONTH),
+            Map.entry("mm", PeriodKind.MONTH),
+            Map.entry("bimestre", PeriodKind.TWO_MONTHS),
+            Map.entry("bimester", PeriodKind.TWO_MONTHS),
+            Map.entry("trimestre", PeriodKind.QUARTER),
+            Map.entry("trim", PeriodKind.QUARTER),
+            Map.entry("quarter", PeriodKind.QUARTER),
+            Map.entry("cuatrimestre", PeriodKind.FOUR_MONTHS),
+            Map.entry("semestre", PeriodKind.SEMESTER),
+            Map.entry("semester", PeriodKind.SEMESTER),
+            Map.entry("half", PeriodKind.SEMESTER));
+
+    private static final Pattern WEEKS = Pattern.compile("\\b(semanas?|quincenas?|weeks?|fortnights?)\\b");
     private static final Set<String> DAY_HEADINGS = Set.of("dia", "day");
-    private static final Pattern NUMERAL = Pattern.compile("(?i)\\d{1,2}|iv|i{1,3}|primero?|segundo|tercero?|cuarto");
+    private static final Pattern NUMERAL = Pattern.compile("(?i)\\d{1,2}|iv|i{1,3}|vi?|primero?|segundo|tercero?|cuarto|quinto|sexto");
     /** Open data portals format a year as a number: "2,025". */
     private static final Pattern GROUPED_YEAR = Pattern.compile("^([12])[.,](\\d{3})$");
 
@@ -101,12 +106,30 @@ public final class PeriodParts {
         return kinds.size() == 1 ? Optional.of(kinds.get(0)) : Optional.empty();
     }
 
+    /** Weeks and fortnights are numbered in too many ways to be dated. */
+    static boolean namesWeeks(String heading) {
+        return WEEKS.matcher(PlainName.of(heading)).find() && kindNamedBy(heading).isEmpty();
+    }
+
+    private static String prefix(PeriodKind kind) {
+        return switch (kind) {
+            case MONTH -> "M";
+            case TWO_MONTHS -> "bimestre ";
+            case QUARTER -> "Q";
+            case FOUR_MONTHS -> "cuatrimestre ";
+            case SEMESTER -> "S";
+        };
+    }
+
     /** Turns "2" under "Semestre" into "S2". */
     private static Cell labelled(Cell part, String heading) {
         String text = Marks.strip(part.text());
+        if (namesWeeks(heading) && NUMERAL.matcher(text).matches()) {
+            return Cell.of(heading + " " + text);
+        }
         return kindNamedBy(heading)
                 .filter(it -> NUMERAL.matcher(text).matches())
-                .map(it -> Cell.of(it.name().charAt(0) + text))
+                .map(it -> Cell.of(prefix(it) + text))
                 .orElse(part);
     }
 

@@ -11,6 +11,7 @@ public enum ValueError {
     INCOMPLETE_PERIOD,
     OTHER_DATE_ORDER,
     OTHER_PERIOD_KIND,
+    NUMBERED_WEEK,
     NOT_YES_OR_NO;
 
     /** The key of the message, whose only argument is the text of the cell. */

@@ -109,6 +109,7 @@ class LinesPages {
         model.addAttribute("text", preview.values().size() <= MAX_EDITABLE ? text : null);
         model.addAttribute("ready", ready.size());
         model.addAttribute("rows", PreviewRow.sample(ready, locale));
+        model.addAttribute("replacing", PreviewRow.replacing(ready, locale));
         model.addAttribute("problems", preview.problems(messages, locale));
         MappingSummary summary = MappingSummary.of(preview.mapping());
         model.addAttribute("summary", summary);

@@ -28,6 +28,14 @@ record PreviewRow(CheckedValue checked, String address, String day, String value
                 .toList();
     }
 
+    /** Every value that replaces a stored one, however long the file is. */
+    static List<PreviewRow> replacing(List<CheckedValue> ready, Locale locale) {
+        return ready.stream()
+                .filter(it -> it.replaced() != null)
+                .map(it -> of(it, locale))
+                .toList();
+    }
+
     private static PreviewRow of(CheckedValue checked, Locale locale) {
         RecordMeasurementForm form = Objects.requireNonNull(checked.form());
         BigDecimal replaced = checked.replaced();

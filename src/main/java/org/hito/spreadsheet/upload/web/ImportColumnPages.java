@@ -98,10 +98,15 @@ class ImportColumnPages {
         model.addAttribute(
                 "sheets",
                 mapping.sheets().stream()
-                        .map(it -> new SheetView(it, mapping.questions(it), ColumnGroup.of(it)))
+                        .map(it -> new SheetView(it, aboutColumns(mapping.questions(it)), ColumnGroup.of(it)))
                         .toList());
-        model.addAttribute("problems", mapping.problems());
-        model.addAttribute("unanswered", submitted ? mapping.openQuestions() : List.of());
+        model.addAttribute("problems", mapping.awaitsBlock() ? List.of() : mapping.problems());
+        model.addAttribute("unanswered", submitted && !mapping.awaitsBlock() ? mapping.openQuestions() : List.of());
         return "import/columns";
+    }
+
+    /** The block is chosen in a form of its own. */
+    private static List<Question> aboutColumns(List<Question> questions) {
+        return questions.stream().filter(it -> !it.key().equals(Answers.BLOCK)).toList();
     }
 }

@@ -1,0 +1,96 @@
+package org.hito.spreadsheet.value;
+
+import java.time.LocalDate;
+import java.time.Month;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.hito.form.typed.DateOrder;
+import org.hito.form.typed.DateRange;
+import org.hito.form.typed.PeriodKind;
+import org.hito.form.typed.TypedDay;
+import org.hito.form.typed.TypedPeriod;
+import org.jspecify.annotations.Nullable;
+
+/** Decides what the numbers count in a column of periods such as {@code 2025-2} or {@code 2025-II}. */
+final class PeriodKinds {
+
+    private static final List<PeriodKind> COMMON = List.of(PeriodKind.MONTH, PeriodKind.QUARTER, PeriodKind.SEMESTER);
+    private static final Pattern RARER = Pattern.compile("(?i)cuatrimestr|bimest|bi-?month|(four|two)[ -]month");
+
+    private final Map<TypedPeriod.Numeral, List<String>> numbered = new EnumMap<>(TypedPeriod.Numeral.class);
+    private final List<String> periods;
+
+    PeriodKinds(List<String> texts) {
+        texts.forEach(
+                text -> TypedPeriod.numeral(text).ifPresent(it -> numbered.computeIfAbsent(it, key -> new ArrayList<>())
+                        .add(text)));
+        periods = numbered.values().stream().flatMap(List::stream).toList();
+    }
+
+    /**
+     * Periods of two or four months are considered only if something points to them, or if there is a question anyway.
+     *
+     * @param context other headings and the titles of the sheet
+     */
+    Convention<PeriodKind> decide(String heading, List<String> context, @Nullable PeriodKind answer) {
+        boolean rarer = answer != null && !COMMON.contains(answer)
+                || rarerIsNamed(heading, context)
+                || fillsYear(PeriodKind.FOUR_MONTHS)
+                || fillsYear(PeriodKind.TWO_MONTHS)
+                || periods.stream().anyMatch(it -> read(it, PeriodKind.MONTH).isEmpty() && fits(it, PeriodKind.TWO_MONTHS))
+                || byCells(COMMON, null).assumed();
+        Convention<PeriodKind> byCells = byCells(rarer ? List.of(PeriodKind.values()) : COMMON, answer);
+        if (!byCells.assumed()) {
+            return byCells;
+        }
+        // Months are often padded with a zero. Longer periods rarely are, and then they start again each year.
+        boolean paddedMonths = numbered.containsKey(TypedPeriod.Numeral.TWO_DIGITS)
+                && (lastDays(PeriodKind.MONTH).map(LocalDate::getYear).distinct().count() == 1
+                        || !rarerIsNamed(heading, context) && !byCells(COMMON, null).assumed());
+        return PeriodParts.kindNamedBy(heading)
+                .or(() -> paddedMonths ? Optional.of(PeriodKind.MONTH) : Optional.empty())
+                .filter(byCells.readings(Locale.ROOT)::containsKey)
+                .map(it -> Convention.of(it, Convention.Basis.SETTLED))
+                .orElse(byCells);
+    }
+
+    private static boolean rarerIsNamed(String heading, List<String> context) {
+        return Stream.concat(Stream.of(heading), context.stream()).anyMatch(RARER.asPredicate());
+    }
+
+    private Convention<PeriodKind> byCells(List<PeriodKind> kinds, @Nullable PeriodKind answer) {
+        boolean roman = numbered.keySet().equals(Set.of(TypedPeriod.Numeral.ROMAN));
+        return Convention.decide(
+                periods,
+                kinds.stream().filter(it -> !roman || it != PeriodKind.MONTH).toList(),
+                answer,
+                PeriodKinds::read,
+                ValueText::date);
+    }
+
+    /** Whether the numbers start again after the last period of this kind, as when III is followed by I. */
+    private boolean fillsYear(PeriodKind kind) {
+        int lastYear = lastDays(kind).mapToInt(LocalDate::getYear).max().orElse(0);
+        return periods.stream().allMatch(it -> fits(it, kind))
+                && lastDays(kind).anyMatch(it -> it.getMonth() == Month.DECEMBER && it.getYear() < lastYear);
+    }
+
+    private Stream<LocalDate> lastDays(PeriodKind kind) {
+        return periods.stream().flatMap(it -> read(it, kind).stream());
+    }
+
+    private static boolean fits(String text, PeriodKind kind) {
+        return read(text, kind).isPresent();
+    }
+
+    private static Optional<LocalDate> read(String text, PeriodKind kind) {
+        return TypedDay.read(text, DateOrder.DMY, kind).map(DateRange::last);
+    }
+}
