@@ -17,6 +17,7 @@ import java.util.zip.ZipOutputStream;
 import org.hito.platform.TooLarge;
 import org.hito.platform.file.TextScan;
 import org.hito.platform.file.WrongFileType;
+import org.hito.testing.Mutator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -265,6 +266,13 @@ class FileCheckTest {
 
     private void refused(String name, String content) {
         assertThatThrownBy(() -> check(name, bytes(content))).isInstanceOf(WrongFileType.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"all-cell-types.xlsx", "all-cell-types.ods", "all-cell-types.xls", "all-cell-types.csv"})
+    void aDamagedFileIsAcceptedOrExplained(String name) throws IOException {
+        byte[] valid = new ClassPathResource("spreadsheets/" + name).getContentAsByteArray();
+        Mutator.check(it -> it.file(valid), it -> check.check(name, new ByteArrayResource(it)));
     }
 
     private static byte[] zip(String name, byte[] content) throws IOException {

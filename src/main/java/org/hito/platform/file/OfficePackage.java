@@ -51,6 +51,7 @@ public final class OfficePackage {
     private final long maxUnpacked;
     private boolean found;
     private boolean typed;
+    private boolean unreadable;
     private long unpacked;
     private @Nullable String wrong;
 
@@ -100,7 +101,7 @@ public final class OfficePackage {
         } catch (IOException | IllegalArgumentException broken) {
             return Optional.of(OTHER);
         }
-        return found && typed ? Optional.empty() : Optional.of(OTHER);
+        return found && typed && !unreadable ? Optional.empty() : Optional.of(OTHER);
     }
 
     /** Reads a part to its end, however far that is allowed to be. */
@@ -113,7 +114,7 @@ public final class OfficePackage {
             wrong = MACROS;
         }
         found |= name.equals(main);
-        typed |= name.equals(open ? "META-INF/manifest.xml" : "[Content_Types].xml");
+        typed |= name.equalsIgnoreCase(open ? "META-INF/manifest.xml" : "[Content_Types].xml");
         boolean searched = open && plain.endsWith(".xml");
         byte[] buffer = new byte[8192];
         String before = "";
@@ -124,7 +125,8 @@ public final class OfficePackage {
             }
             String words = searched ? before + new String(buffer, 0, read, StandardCharsets.ISO_8859_1) : "";
             if (open && name.equals(main) && before.isEmpty() && !words.startsWith("<?xml")) {
-                wrong = OTHER;
+                // the manifest, which comes later, may say that the part is encrypted
+                unreadable = true;
             } else if (words.contains("encryption-data")) {
                 wrong = LOCKED;
             } else if (CALLS.stream().anyMatch(words::contains)) {

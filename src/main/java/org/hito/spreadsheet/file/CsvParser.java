@@ -36,13 +36,6 @@ final class CsvParser {
         position = declared ? declaration.end() : 0;
     }
 
-    static void parse(String text, CellSink grid) {
-        CsvParser parser = new CsvParser(text, grid);
-        while (parser.position < text.length()) {
-            parser.readRow(parser.usualSeparator);
-        }
-    }
-
     /** @param length of the source, in characters */
     static void stream(Reader source, long length, CellSink sink) throws IOException {
         String next = read(source);

@@ -1,58 +1,173 @@
 package org.hito.spreadsheet.file;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PushbackReader;
+import java.io.Reader;
+import java.io.Writer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.hito.platform.BadInput;
 import org.hito.platform.file.TextLetters;
 
 /**
- * The text of a file that does not say how its letters are written. UTF-8 and UTF-16 show by themselves; of what Windows, DOS and
- * old Macs write, the one is taken that makes words. Where none does, the file is refused: a wrong name is worse than none.
+ * A text file with its encoding, which is decided for the whole file. UTF-8 and UTF-16 are evident. Of the encodings of
+ * Windows, DOS and old Macs, the one that makes the most words is used. If none does, the file is rejected, because a
+ * wrong name is worse than none.
  */
 final class CsvText {
 
-    private static final List<Charset> OLD =
-            List.of(Charset.forName("windows-1252"), Charset.forName("IBM850"), Charset.forName("x-MacRoman"));
+    private static final Charset WINDOWS = Charset.forName("windows-1252");
+    private static final List<Charset> OLD = List.of(WINDOWS, Charset.forName("IBM850"), Charset.forName("x-MacRoman"));
 
-    /** Apostrophes, and what else stands between the letters of one word. */
+    /** Apostrophes and other marks between the letters of one word. */
     private static final String INSIDE_WORDS = "’‘´·";
 
     private static final String BESIDE_WORDS = INSIDE_WORDS + "“”–—…•€ªº°«»¿¡®™©\u00a0";
 
-    private CsvText() {}
+    /** Old databases turn only a to z into capitals, which gives "MUñOZ". */
+    private static final String LEFT_SMALL = "áéíóúüñ";
 
-    static String of(byte[] content) {
-        return decoded(content).orElseThrow(() -> new BadInput("problem.sheet-letters"));
+    /** One character in this many may be a rare symbol, such as ½, without changing the encoding. */
+    private static final int TOLERANCE = 20;
+
+    private static final int EXAMPLE_REACH = 20;
+
+    private final byte[] content;
+    private final Charset charset;
+
+    private CsvText(byte[] content, Charset charset) {
+        this.content = content;
+        this.charset = charset;
     }
 
-    /** Decodes one cell that was read as Latin-1, so that a stray byte in a large file affects no other cell. */
-    static String ofCell(String raw) {
-        return raw.chars().allMatch(it -> it < 128)
-                ? raw
-                : decoded(raw.getBytes(StandardCharsets.ISO_8859_1)).orElse(raw);
+    static CsvText of(byte[] content) throws IOException {
+        CharsetDecoder unicode = TextLetters.decoder(content, content.length);
+        try (Reader text = new InputStreamReader(new ByteArrayInputStream(content), unicode)) {
+            text.transferTo(Writer.nullWriter());
+            return new CsvText(content, unicode.charset());
+        } catch (CharacterCodingException notUnicode) {
+            return new CsvText(content, oldCharset(content).orElseThrow(() -> new BadInput("problem.sheet-letters")));
+        }
     }
 
-    private static Optional<String> decoded(byte[] content) {
-        return TextLetters.sure(content).or(() -> OLD.stream()
-                .map(it -> new String(content, it))
-                .filter(CsvText::makesWords)
-                .findFirst());
+    /**
+     * Decodes the cells of a file that is read as Latin-1, so that a stray byte in a large UTF-8 file affects no other
+     * cell. All cells that are not UTF-8 share one encoding.
+     *
+     * @param sample the start of the file
+     */
+    static UnaryOperator<String> cellDecoder(byte[] sample) {
+        Charset old = oldCharset(sample).orElse(WINDOWS);
+        return raw -> {
+            if (raw.chars().allMatch(it -> it < 128)) {
+                return raw;
+            }
+            byte[] bytes = raw.getBytes(StandardCharsets.ISO_8859_1);
+            return TextLetters.sure(bytes).orElseGet(() -> new String(bytes, old));
+        };
     }
 
-    private static boolean makesWords(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            char letter = text.charAt(i);
-            if (letter > 127 && !fits(letter, at(text, i - 1), at(text, i + 1))) {
-                return false;
+    /** The text without its byte order mark. It is decoded on the fly, because a copy would take twice the memory. */
+    Reader open() throws IOException {
+        return decode(bytes());
+    }
+
+    InputStream bytes() {
+        return new ByteArrayInputStream(content);
+    }
+
+    /** @param in the result of {@link #bytes} */
+    Reader decode(InputStream in) throws IOException {
+        PushbackReader text = new PushbackReader(new InputStreamReader(in, charset));
+        int first = text.read();
+        if (first >= 0 && first != '\ufeff') {
+            text.unread(first);
+        }
+        return text;
+    }
+
+    String head(int bytes) {
+        return TextLetters.withoutMark(new String(content, 0, Math.min(bytes, content.length), charset));
+    }
+
+    /** No text has the character zero. */
+    boolean isBinary() throws IOException {
+        char[] buffer = new char[8192];
+        try (Reader text = open()) {
+            for (int read = text.read(buffer); read >= 0; read = text.read(buffer)) {
+                if (String.valueOf(buffer, 0, read).indexOf(0) >= 0) {
+                    return true;
+                }
             }
         }
-        return true;
+        return false;
     }
 
-    /** A letter of western Europe whose case agrees with its neighbours, or a mark where marks stand. */
-    private static boolean fits(char letter, char before, char after) {
+    /** The first word with an accent, if the encoding is that of DOS or of an old Mac. */
+    Optional<String> rareExample() {
+        if (OLD.indexOf(charset) < 1) {
+            return Optional.empty();
+        }
+        int accent = IntStream.range(0, content.length)
+                .filter(it -> content[it] < 0)
+                .findFirst()
+                .orElseThrow();
+        int start = accent;
+        int end = accent + 1;
+        while (start > 0 && accent - start < EXAMPLE_REACH && inWord(content[start - 1])) {
+            start--;
+        }
+        while (end < content.length && end - accent < EXAMPLE_REACH && inWord(content[end])) {
+            end++;
+        }
+        return Optional.of(new String(content, start, end - start, charset));
+    }
+
+    private static boolean inWord(byte letter) {
+        return letter < 0 || Character.isLetter(letter);
+    }
+
+    private static Optional<Charset> oldCharset(byte[] content) {
+        long tolerated =
+                IntStream.range(0, content.length).filter(it -> content[it] < 0).count() / TOLERANCE;
+        Charset best = null;
+        long fewest = tolerated + 1;
+        for (Charset candidate : OLD) {
+            long misfits = misfits(content, candidate);
+            if (misfits < fewest) {
+                best = candidate;
+                fewest = misfits;
+            }
+        }
+        return Optional.ofNullable(best);
+    }
+
+    private static long misfits(byte[] content, Charset charset) {
+        byte[] all = new byte[256];
+        for (int i = 0; i < all.length; i++) {
+            all[i] = (byte) i;
+        }
+        String letters = new String(all, charset);
+        IntUnaryOperator at = i -> i >= 0 && i < content.length ? letters.charAt(content[i] & 0xff) : ' ';
+        return IntStream.range(0, content.length)
+                .filter(i -> content[i] < 0
+                        && !(charset.equals(WINDOWS) && LEFT_SMALL.indexOf(at.applyAsInt(i)) >= 0)
+                        && !fits(at.applyAsInt(i), at.applyAsInt(i - 1), at.applyAsInt(i + 1)))
+                .count();
+    }
+
+    /** A letter of western Europe whose case agrees with its neighbours, or a mark in its usual place. */
+    private static boolean fits(int letter, int before, int after) {
         if (Character.isUpperCase(letter)) {
             return letter < 0x180 && !Character.isLowerCase(before);
         }
@@ -61,9 +176,5 @@ final class CsvText {
         }
         boolean inside = Character.isLetter(before) && Character.isLetter(after);
         return (inside ? INSIDE_WORDS : BESIDE_WORDS).indexOf(letter) >= 0;
-    }
-
-    private static char at(String text, int i) {
-        return i >= 0 && i < text.length() ? text.charAt(i) : ' ';
     }
 }

@@ -39,6 +39,7 @@ final class GridBuilder implements CellSink {
     private final BitSet hiddenColumns = new BitSet();
     private final Map<LeftOut.Kind, Set<Integer>> remarks = new EnumMap<>(LeftOut.Kind.class);
     private final List<Cell> openCells = new ArrayList<>();
+    private final List<LeftOut> aboutSheet = new ArrayList<>();
     private int openRow = -1;
 
     GridBuilder(WorkbookBuilder book, String name, boolean hidden) {
@@ -120,11 +121,15 @@ final class GridBuilder implements CellSink {
         hiddenColumns.set(Math.min(first, COLUMNS), Math.min(last + 1, COLUMNS));
     }
 
+    void rareEncoding(String example) {
+        aboutSheet.add(new LeftOut(LeftOut.Kind.RARE_ENCODING, 0, example));
+    }
+
     Grid build() {
         closeRow();
         int width = rows.values().stream().mapToInt(Sheet.Line::width).max().orElse(0);
         fillMergedRanges(width);
-        List<LeftOut> named = new ArrayList<>();
+        List<LeftOut> named = new ArrayList<>(aboutSheet);
         remarks.forEach((kind, numbers) -> numbers.stream()
                 .flatMap(it -> Stream.ofNullable(rows.get(it)))
                 .forEach(it -> named.add(LeftOut.line(kind, it))));
@@ -187,6 +192,10 @@ final class GridBuilder implements CellSink {
 
     private void closeRow() {
         if (!openCells.isEmpty()) {
+            if (openCells.stream().anyMatch(it -> WorkbookBuilder.isWide(it.text()))) {
+                book.countCharacters(
+                        openCells.stream().mapToInt(it -> it.text().length()).sum());
+            }
             rows.put(openRow, Sheet.Line.of(openRow + 1, openCells));
             openCells.clear();
         }

@@ -1,5 +1,6 @@
 package org.hito.spreadsheet.file;
 
+import java.io.IOException;
 import java.nio.CharBuffer;
 import java.util.Arrays;
 import java.util.Locale;
@@ -18,8 +19,11 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
 
     private static final Pattern WHITESPACE = Pattern.compile("\\s+");
     private static final Pattern SPAN = Pattern.compile("[1-9][0-9]{0,3}");
+    private static final int LONGEST_ESCAPED = 10 * WorkbookBuilder.LONGEST_TEXT;
 
     private final GridBuilder grid;
+    private final TokenLimit input;
+    private final WorkbookBuilder book;
     private final StringBuilder text = new StringBuilder();
 
     /** For each column, the first row that no cell covers yet. */
@@ -31,17 +35,20 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
     private boolean inCode;
     private boolean foundCell;
 
-    private HtmlParser(GridBuilder grid) {
+    private HtmlParser(GridBuilder grid, TokenLimit input, WorkbookBuilder book) {
+        this.input = input;
+        this.book = book;
         this.grid = grid;
     }
 
     /** Returns whether the page has a table. */
-    static boolean parse(String html, GridBuilder grid) throws ParseException {
-        HtmlParser handler = new HtmlParser(grid);
+    static boolean parse(CsvText html, GridBuilder grid, WorkbookBuilder book) throws IOException, ParseException {
+        TokenLimit input = new TokenLimit(html.bytes(), book);
+        HtmlParser handler = new HtmlParser(grid, input, book);
         ParseConfiguration configuration = ParseConfiguration.htmlConfiguration();
         configuration.setElementBalancing(ParseConfiguration.ElementBalancing.NO_BALANCING);
         try {
-            new SimpleMarkupParser(configuration).parse(html, handler);
+            new SimpleMarkupParser(configuration).parse(html.decode(input), handler);
         } catch (ParseException e) {
             if (e.getCause() instanceof ProblemException limit) {
                 throw limit;
@@ -54,6 +61,7 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
 
     @Override
     public void handleOpenElement(String name, @Nullable Map<String, String> attributes, int line, int col) {
+        input.nextToken();
         switch (name.toLowerCase(Locale.ROOT)) {
             case "tr" -> {
                 closeCell();
@@ -91,6 +99,9 @@ final class HtmlParser extends AbstractSimpleMarkupHandler {
         if (inCell && !inCode) {
             text.append(
                     WHITESPACE.matcher(CharBuffer.wrap(buffer, offset, length)).replaceAll(" "));
+            if (text.length() > LONGEST_ESCAPED) {
+                throw book.cellTooLong(WorkbookBuilder.LONGEST_TEXT);
+            }
         }
     }
 

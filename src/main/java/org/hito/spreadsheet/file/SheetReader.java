@@ -35,18 +35,38 @@ public class SheetReader {
     private static final Pattern TABLE_SYNTAX = Pattern.compile("[<\\r\\n]");
     private static final Pattern BINARY = Pattern.compile("\\x00|^[\\x01-\\x08]");
 
+    /** How much of a text file decides its format, in bytes. */
+    private static final int HEAD = 250_000;
+
+    private final ParsingMemory memory = new ParsingMemory();
+
+    public ParsingMemory memory() {
+        return memory;
+    }
+
     public Workbook open(String name, byte[] content) {
+        return open(name, content, new CellBudget());
+    }
+
+    /** @param used what the earlier files of the same upload hold */
+    public Workbook open(String name, byte[] content, CellBudget used) {
         if (content.length == 0) {
             throw new BadInput("problem.file-empty");
         }
-        WorkbookBuilder book = new WorkbookBuilder(name);
+        try (ParsingMemory.Lease lease = memory.lease()) {
+            lease.reserve(content.length);
+            return read(name, content, new WorkbookBuilder(name, used, it -> lease.reserve(content.length + it)));
+        }
+    }
+
+    private static Workbook read(String name, byte[] content, WorkbookBuilder book) {
         try {
             switch (FileMagic.valueOf(content)) {
                 case OOXML -> readArchive(name, content, book);
                 case OLE2 -> XlsParser.parse(content, book);
                 case BIFF2, BIFF3, BIFF4 -> throw book.rejected(XlsParser.TOO_OLD);
                 case PDF, RTF, PNG, JPEG, TIFF -> throw book.rejected(UNSUPPORTED);
-                default -> readText(name, CsvText.of(content), book);
+                default -> readText(name, content, book);
             }
             return book.build();
         } catch (ProblemException explained) {
@@ -65,19 +85,22 @@ public class SheetReader {
         return book.build();
     }
 
-    private static void readText(String name, String text, WorkbookBuilder book) throws ParseException {
+    private static void readText(String name, byte[] content, WorkbookBuilder book) throws IOException, ParseException {
+        CsvText file = CsvText.of(content);
+        String text = file.head(HEAD);
         boolean strayText = WORKBOOK_NAME.matcher(name).find()
                 && !TABLE_SYNTAX.matcher(text.strip()).find();
-        if (strayText || BINARY.matcher(text).find()) {
+        if (strayText || BINARY.matcher(text).find() || file.isBinary()) {
             throw book.rejected(BROKEN);
         }
         if (NOT_A_TABLE.matcher(text).lookingAt()) {
             throw book.rejected(UNSUPPORTED);
         }
         GridBuilder grid = book.sheet(name, false);
+        file.rareExample().ifPresent(grid::rareEncoding);
         if (!MARKUP.matcher(text).lookingAt()) {
-            CsvParser.parse(text, grid);
-        } else if (!HtmlParser.parse(text, grid)) {
+            CsvParser.stream(file.open(), content.length, grid);
+        } else if (!HtmlParser.parse(file, grid, book)) {
             throw book.rejected(UNSUPPORTED);
         }
     }
@@ -87,14 +110,14 @@ public class SheetReader {
         try (ZipFile zip = ZipFile.builder()
                 .setSeekableByteChannel(new SeekableInMemoryByteChannel(content))
                 .get()) {
-            boolean excel = zip.getEntry(OfficePackage.WORKBOOK) != null;
-            String main = excel ? OfficePackage.WORKBOOK : OfficePackage.OPEN_DOCUMENT;
+            Optional<String> excel = ExcelPackage.workbook(zip);
+            String main = excel.orElse(OfficePackage.OPEN_DOCUMENT);
             if (zip.getEntry(main) == null) {
                 throw book.rejected(zip.getEntry("encrypted-package") == null ? UNSUPPORTED : LOCKED);
             }
             requireSafe(OfficePackage.wrong(name, new ByteArrayResource(content), main, MAX_UNPACKED), book);
-            if (excel) {
-                XlsxParser.parse(zip, book);
+            if (excel.isPresent()) {
+                XlsxParser.parse(zip, main, book);
             } else {
                 OdsParser.parse(zip, book);
             }

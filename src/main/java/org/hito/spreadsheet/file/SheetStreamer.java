@@ -29,6 +29,7 @@ import org.springframework.stereotype.Component;
 public class SheetStreamer {
 
     private static final int HEAD = 4096;
+    private static final int ENCODING_SAMPLE = 2 << 20;
     private static final int MAX_IN_MEMORY = 20 << 20;
     private static final long MAX_UNPACKED = 2_000L << 20;
 
@@ -78,7 +79,7 @@ public class SheetStreamer {
         }
         try (Reader text = new InputStreamReader(file.getInputStream(), charset)) {
             long skipped = text.skip((long) marked.length() - start.length());
-            CellSink sink = rows.sheet(false, utf16 ? UnaryOperator.identity() : CsvText::ofCell);
+            CellSink sink = rows.sheet(false, utf16 ? UnaryOperator.identity() : CsvText.cellDecoder(firstBytes(file, ENCODING_SAMPLE)));
             CsvParser.stream(text, (utf16 ? size / 2 : size) - skipped, sink);
         }
         return true;
@@ -91,12 +92,14 @@ public class SheetStreamer {
                 InputStream in = file.getInputStream()) {
             in.transferTo(Channels.newOutputStream(copy));
             try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(copy).get()) {
-                if (zip.getEntry(OfficePackage.WORKBOOK) == null) {
+                String main = ExcelPackage.workbook(zip).orElse(null);
+                if (main == null) {
                     return false;
                 }
-                SheetReader.requireSafe(OfficePackage.wrong(name, file, OfficePackage.WORKBOOK, MAX_UNPACKED), book);
+                SheetReader.requireSafe(OfficePackage.wrong(name, file, main, MAX_UNPACKED), book);
                 XlsxParser.parse(
                         zip,
+                        main,
                         book,
                         new SpooledStrings(strings, book),
                         (sheet, hidden) -> rows.sheet(hidden, UnaryOperator.identity()));

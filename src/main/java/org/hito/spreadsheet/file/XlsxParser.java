@@ -14,19 +14,19 @@ import javax.xml.stream.XMLStreamException;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.poi.ss.util.CellRangeAddress;
 import org.apache.poi.ss.util.CellReference;
-import org.hito.platform.file.OfficePackage;
 import org.hito.spreadsheet.table.CellError;
-import org.springframework.util.StringUtils;
 
 /** Reads an XLSX workbook, strict or transitional. Formulas are never evaluated: their saved result is read. */
 final class XlsxParser {
 
     private static final Pattern ADDRESS = Pattern.compile("([A-Z]{1,3})[0-9]{1,7}");
+    private static final Pattern ZERO = Pattern.compile("0(\\.0+)?");
 
     /** An escaped character. Halves of surrogate pairs stay escaped, because the database rejects a lone one. */
     private static final Pattern ESCAPE = Pattern.compile("_x((?![dD][89a-fA-F])\\p{XDigit}{4})_");
 
     private final ZipFile zip;
+    private final String main;
     private final WorkbookBuilder book;
     private final StringTable strings;
     private final BiFunction<String, Boolean, CellSink> sheets;
@@ -36,33 +36,39 @@ final class XlsxParser {
     private final Map<String, String> pathsByType = new HashMap<>();
     private final Map<String, CellSink> sheetsByPath = new LinkedHashMap<>();
     private boolean from1904;
+
+    /** A library that cannot calculate writes 0 as each result, and asks Excel to calculate when it opens the file. */
+    private boolean awaitsCalculation;
+
     private int row;
     private int column;
     private boolean rowHidden;
     private boolean formula;
 
     private XlsxParser(
-            ZipFile zip, WorkbookBuilder book, StringTable strings, BiFunction<String, Boolean, CellSink> sheets) {
+            ZipFile zip, String main, WorkbookBuilder book, StringTable strings, BiFunction<String, Boolean, CellSink> sheets) {
         this.zip = zip;
+        this.main = main;
         this.book = book;
         this.strings = strings;
         this.sheets = sheets;
     }
 
-    static void parse(ZipFile zip, WorkbookBuilder book) throws IOException, XMLStreamException {
-        parse(zip, book, new SharedStrings(book), book::sheet);
+    /** @param main the name of the workbook part */
+    static void parse(ZipFile zip, String main, WorkbookBuilder book) throws IOException, XMLStreamException {
+        parse(zip, main, book, new SharedStrings(book), book::sheet);
     }
 
     /** @param sheets creates the sink of a sheet from its name and whether it is hidden */
     static void parse(
-            ZipFile zip, WorkbookBuilder book, StringTable strings, BiFunction<String, Boolean, CellSink> sheets)
+            ZipFile zip, String main, WorkbookBuilder book, StringTable strings, BiFunction<String, Boolean, CellSink> sheets)
             throws IOException, XMLStreamException {
-        new XlsxParser(zip, book, strings, sheets).readParts();
+        new XlsxParser(zip, main, book, strings, sheets).readParts();
     }
 
     private void readParts() throws IOException, XMLStreamException {
-        XmlPart.read(zip, "xl/_rels/workbook.xml.rels", book, this::relationship);
-        XmlPart.read(zip, OfficePackage.WORKBOOK, book, this::workbook);
+        XmlPart.read(zip, ExcelPackage.relationships(main), book, this::relationship);
+        XmlPart.read(zip, main, book, this::workbook);
         readOptional("styles", this::styles);
         readOptional("sharedStrings", xml -> {
             if (xml.name().equals("si")) {
@@ -76,8 +82,8 @@ final class XlsxParser {
     }
 
     private void readOptional(String type, XmlPart.Visitor visitor) throws IOException, XMLStreamException {
-        String path = pathsByType.getOrDefault(type, "xl/" + type + ".xml");
-        if (zip.getEntry(path) != null) {
+        String path = pathsByType.getOrDefault(type, ExcelPackage.resolve(main, type + ".xml"));
+        if (ExcelPackage.entry(zip, path) != null) {
             XmlPart.read(zip, path, book, visitor);
         }
     }
@@ -86,7 +92,7 @@ final class XlsxParser {
         book.countObject();
         String target = xml.attribute("Target");
         String type = xml.attribute("Type");
-        String path = StringUtils.cleanPath(target.startsWith("/") ? target.substring(1) : "xl/" + target);
+        String path = ExcelPackage.resolve(main, target);
         pathsById.put(xml.attribute("Id"), path);
         pathsByType.put(type.substring(type.lastIndexOf('/') + 1), path);
     }
@@ -94,6 +100,8 @@ final class XlsxParser {
     private void workbook(XmlPart xml) {
         if (xml.name().equals("workbookPr")) {
             from1904 |= xml.flag("date1904");
+        } else if (xml.name().equals("calcPr")) {
+            awaitsCalculation = xml.flag("fullCalcOnLoad");
         } else if (xml.name().equals("sheet") && !xml.attribute("id").isEmpty()) {
             boolean hidden = Set.of("hidden", "veryHidden").contains(xml.attribute("state"));
             sheetsByPath.put(
@@ -145,6 +153,10 @@ final class XlsxParser {
         CellFormat format = style < styles.size() ? styles.get(style) : CellFormat.GENERAL;
         formula = false;
         String value = value(xml).strip();
+        if (formula && awaitsCalculation && ZERO.matcher(value).matches() && Set.of("", "n").contains(type)) {
+            grid.uncalculated(row, column);
+            return;
+        }
         if (value.isEmpty()) {
             if (formula && !type.equals("str")) {
                 grid.uncalculated(row, column);
@@ -175,18 +187,20 @@ final class XlsxParser {
         return CellReference.convertColStringToIndex(parts.group(1));
     }
 
-    /** The content of a cell or a shared string, without phonetic hints. */
+    /** The content of a cell or a shared string, without phonetic hints. Some programs write both text and value. */
     private String value(XmlPart xml) throws XMLStreamException {
         StringBuilder text = new StringBuilder();
+        StringBuilder stored = new StringBuilder();
         xml.descendants(it -> {
             switch (it.name()) {
-                case "v", "t" -> it.appendText(text);
+                case "t" -> it.appendText(text);
+                case "v" -> it.appendText(stored);
                 case "f" -> formula = true;
                 case "rPh" -> it.skip();
                 default -> {}
             }
         });
-        return ESCAPE.matcher(text)
+        return ESCAPE.matcher(text.isEmpty() ? stored : text)
                 .replaceAll(it -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(it.group(1), 16))));
     }
 }

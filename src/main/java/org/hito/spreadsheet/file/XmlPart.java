@@ -2,7 +2,6 @@ package org.hito.spreadsheet.file;
 
 import com.fasterxml.aalto.stax.InputFactoryImpl;
 import java.io.IOException;
-import java.io.InputStream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
@@ -26,25 +25,27 @@ final class XmlPart {
         void visit(XmlPart element) throws XMLStreamException;
     }
 
+    private final TokenLimit input;
     private final XMLStreamReader xml;
     private final WorkbookBuilder book;
     private final long size;
     private int depth;
 
-    private XmlPart(XMLStreamReader xml, WorkbookBuilder book, long size) {
+    private XmlPart(TokenLimit input, WorkbookBuilder book, long size) throws XMLStreamException {
+        this.input = input;
         this.size = size;
-        this.xml = xml;
+        this.xml = FACTORY.createXMLStreamReader(input);
         this.book = book;
     }
 
     static void read(ZipFile zip, String path, WorkbookBuilder book, Visitor visitor)
             throws IOException, XMLStreamException {
-        ZipArchiveEntry entry = zip.getEntry(path);
+        ZipArchiveEntry entry = ExcelPackage.entry(zip, path);
         if (entry == null) {
             throw book.rejected(SheetReader.BROKEN);
         }
-        try (InputStream in = zip.getInputStream(entry)) {
-            new XmlPart(FACTORY.createXMLStreamReader(in), book, entry.getSize()).descendants(visitor);
+        try (TokenLimit in = new TokenLimit(zip.getInputStream(entry), book)) {
+            new XmlPart(in, book, entry.getSize()).descendants(visitor);
         }
     }
 
@@ -92,6 +93,7 @@ final class XmlPart {
     void content(@Nullable StringBuilder text, Visitor visitor) throws XMLStreamException {
         int start = depth;
         while (depth >= start && xml.hasNext()) {
+            input.nextToken();
             switch (xml.next()) {
                 case XMLStreamReader.START_ELEMENT -> {
                     if (++depth > MAX_DEPTH) {

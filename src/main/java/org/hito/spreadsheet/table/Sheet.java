@@ -31,12 +31,15 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
     public static final class Line {
 
         private static final Cell.Type[] TYPES = Cell.Type.values();
+        private static final byte[] PLAIN = {};
         private static final Pattern LINE_BREAK = Pattern.compile(" ?\\n\\s*");
 
         private final int number;
         private final String texts;
-        private final int[] ends;
-        /** Twice the ordinal of each cell's type, plus one for a copy. */
+
+        /** Where each cell ends in the texts. Only a very long row needs a second element for each. */
+        private final char[] ends;
+        /** Twice the ordinal of each cell's type, plus one for a copy. Empty if all cells are plain text. */
         private final byte[] types;
 
         public Line(int number, List<String> cells) {
@@ -45,14 +48,25 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
 
         private Line(int number, Cell[] cells) {
             this.number = number;
-            ends = new int[cells.length];
-            types = new byte[cells.length];
             StringBuilder joined = new StringBuilder();
+            byte[] kinds = new byte[cells.length];
+            boolean plain = true;
             for (int i = 0; i < cells.length; i++) {
-                ends[i] = joined.append(cells[i].text()).length();
-                types[i] = (byte) (cells[i].type().ordinal() * 2 + (cells[i].copy() ? 1 : 0));
+                joined.append(cells[i].text());
+                kinds[i] = (byte) (cells[i].type().ordinal() * 2 + (cells[i].copy() ? 1 : 0));
+                plain &= kinds[i] == 0;
             }
             texts = joined.toString();
+            types = plain ? PLAIN : kinds;
+            ends = new char[isLong() ? 2 * cells.length : cells.length];
+            int end = 0;
+            for (int i = 0; i < cells.length; i++) {
+                end += cells[i].text().length();
+                ends[i] = (char) end;
+                if (isLong()) {
+                    ends[cells.length + i] = (char) (end >>> Character.SIZE);
+                }
+            }
         }
 
         public static Line of(int number, List<Cell> cells) {
@@ -65,7 +79,7 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
         }
 
         public int width() {
-            return ends.length;
+            return isLong() ? ends.length / 2 : ends.length;
         }
 
         /** The text of a cell on one line; empty beyond the end of the row. */
@@ -76,7 +90,7 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
 
         /** The text of a cell with its line breaks. */
         public String multiline(int column) {
-            return column < width() ? texts.substring(start(column), ends[column]) : "";
+            return column < width() ? texts.substring(start(column), end(column)) : "";
         }
 
         /** A cell with its text on one line. */
@@ -90,22 +104,34 @@ public record Sheet(String name, List<String> header, List<Line> headingRows, Li
         }
 
         private Cell withType(int column, String text) {
-            return text.isEmpty() ? Cell.EMPTY : new Cell(text, TYPES[types[column] / 2], types[column] % 2 == 1);
+            return text.isEmpty() ? Cell.EMPTY : new Cell(text, TYPES[type(column) / 2], type(column) % 2 == 1);
         }
 
         private int start(int column) {
-            return column == 0 ? 0 : ends[column - 1];
+            return column == 0 ? 0 : end(column - 1);
+        }
+
+        private int end(int column) {
+            return isLong() ? (ends[width() + column] << Character.SIZE) | ends[column] : ends[column];
+        }
+
+        private boolean isLong() {
+            return texts.length() > Character.MAX_VALUE;
+        }
+
+        private int type(int column) {
+            return types.length == 0 ? 0 : types[column];
         }
 
         /** Whether the cell is neither empty nor a copy. */
         boolean hasOwnValue(int column) {
-            return column < width() && ends[column] > start(column) && types[column] % 2 == 0;
+            return column < width() && end(column) > start(column) && type(column) % 2 == 0;
         }
 
         /** The first column that is not empty. */
         int firstColumn() {
             int column = 0;
-            while (column < width() && ends[column] == 0) {
+            while (column < width() && end(column) == 0) {
                 column++;
             }
             return column;

@@ -4,11 +4,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.hito.platform.BadInput;
 import org.hito.platform.TooLarge;
+import org.hito.spreadsheet.file.CellBudget;
+import org.hito.spreadsheet.file.ParsingMemory;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ImportField;
@@ -25,8 +26,8 @@ public class Imports {
 
     private static final int MAX_FILES = 20;
 
-    /** Bounds the memory for parsing stored files, which the limit on simultaneous uploads does not cover. */
-    private final Semaphore parsers = new Semaphore(2, true);
+    /** The database sends a file as hexadecimal text, which is then decoded. */
+    private static final int STORED_COPIES = 3;
 
     private final SheetReader reader;
     private final UploadStore store;
@@ -106,13 +107,11 @@ public class Imports {
     public Upload open(Importer importer, UUID id, @Nullable Answers answers) {
         UploadStore.Stored stored = store.get(importer, id);
         ImportSchema schema = importer.authorisedSchema(stored.scope());
-        List<UploadedFile> files = store.files(id);
-        parsers.acquireUninterruptibly();
-        try {
+        try (ParsingMemory.Lease lease = reader.memory().lease()) {
+            lease.reserve(STORED_COPIES * stored.bytes());
+            List<UploadedFile> files = store.files(id);
             return new Upload(
                     id, stored.scope(), files, map(schema, files, answers == null ? stored.answers() : answers));
-        } finally {
-            parsers.release();
         }
     }
 
@@ -135,7 +134,8 @@ public class Imports {
         if (files.size() > allowed) {
             throw new TooLarge("problem.import-files", allowed);
         }
-        return Mapping.of(schema, files.stream().map(it -> it.open(reader)).toList(), answers);
+        CellBudget used = new CellBudget();
+        return Mapping.of(schema, files.stream().map(it -> it.open(reader, used)).toList(), answers);
     }
 
     private <T> T inTransaction(Supplier<T> work) {

@@ -23,7 +23,7 @@ public class UploadStore {
 
     private static final Duration RETENTION = Duration.ofDays(7);
 
-    record Stored(@Nullable UUID scope, Answers answers) {}
+    record Stored(@Nullable UUID scope, Answers answers, long bytes) {}
 
     private final JdbcClient jdbc;
     private final JsonMapper json;
@@ -79,10 +79,15 @@ public class UploadStore {
     }
 
     Stored get(Importer importer, UUID id) {
-        return jdbc.sql("SELECT scope, answers FROM spreadsheet_upload WHERE id = ? AND person = ? AND importer = ?")
+        return jdbc.sql(
+                        """
+                        SELECT scope, answers,
+                            (SELECT sum(octet_length(f.content)) FROM spreadsheet_upload_file f WHERE f.upload = u.id) AS bytes
+                        FROM spreadsheet_upload u WHERE id = ? AND person = ? AND importer = ?
+                        """)
                 .params(id, actor.person(), importer.name())
                 .query((row, n) -> new Stored(
-                        row.getObject("scope", UUID.class), json.readValue(row.getString("answers"), Answers.class)))
+                        row.getObject("scope", UUID.class), json.readValue(row.getString("answers"), Answers.class), row.getLong("bytes")))
                 .optional()
                 .orElseThrow(UploadStore::notFound);
     }

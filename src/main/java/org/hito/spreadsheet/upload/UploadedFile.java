@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.file.FileNames;
+import org.hito.spreadsheet.file.CellBudget;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.table.Workbook;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,13 @@ public record UploadedFile(String name, byte[] content) {
     }
 
     public Workbook open(SheetReader reader) {
-        return name.isEmpty() ? reader.paste(new String(content, StandardCharsets.UTF_8)) : reader.open(name, content);
+        return open(reader, new CellBudget());
+    }
+
+    Workbook open(SheetReader reader, CellBudget used) {
+        return name.isEmpty()
+                ? reader.paste(new String(content, StandardCharsets.UTF_8))
+                : reader.open(name, content, used);
     }
 
     static String names(List<UploadedFile> files) {

@@ -18,6 +18,7 @@ import org.hito.assessment.questionnaire.SourceTable.Column;
 import org.hito.audit.record.LiveColumn.Type;
 import org.hito.integration.table.CitedRow;
 import org.hito.platform.InvalidData;
+import org.hito.testing.Mutator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -119,6 +120,26 @@ class QuestionnaireTest {
         return "id: fund\ntitle: Fund\nitems:\n- {id: a, title: A, table: grants, " + keys + "}";
     }
 
+    @Test
+    void aDamagedFileGivesAQuestionnaireOrItsErrors() {
+        String valid =
+                """
+                id: own
+                title: {es: Ayudas, en: Grants}
+                items:
+                  - {id: a.1, section: Uno, title: Dos, table: grants, measure: count, threshold: {min: 1, max: 20}}
+                  - id: b
+                    title: Tres
+                    table: grants
+                    measure: share
+                    column: amount
+                    where: {currency: COP, at: {min: today-12m, max: 2027-03-31}}
+                    matching: {town: {not: [Bello, Caldas]}, amount: {max: 100.5}}
+                """;
+        assertThat(parse(valid).items()).hasSize(2);
+        Mutator.check(it -> it.text(valid), QuestionnaireTest::parse);
+    }
+
     private static List<InvalidData.Error> errors(String source) {
         return catchThrowableOfType(InvalidQuestionnaire.class, () -> parse(source))
                 .errors();
@@ -149,4 +170,6 @@ class QuestionnaireTest {
         values.put("town", town);
         return new CitedRow(values, "/", "");
     }
+
+
 }

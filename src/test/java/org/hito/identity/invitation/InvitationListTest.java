@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.hamcrest.Matchers.allOf;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.hasItems;
 import static org.springframework.security.test.web.servlet.request.SecurityMockMvcRequestPostProcessors.csrf;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.delete;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
@@ -245,6 +246,33 @@ class InvitationListTest {
         mvc.perform(get("/api/invitation-lists/" + id).with(as.person("admin")))
                 .andExpect(jsonPath("$.ready[0].displayName").value("Úrsula Vélez"))
                 .andExpect(jsonPath("$.ready[0].line").value(4));
+    }
+
+    @Test
+    void anAnonymousFormGivesTheAddressesThatPeopleTyped() throws Exception {
+        sample("microsoft-forms-anonymous.csv", "")
+                .andExpect(jsonPath("$.wrong").isEmpty())
+                .andExpect(jsonPath("$..email").value(hasItems("ines@example.org", "tomas@example.org")))
+                .andExpect(jsonPath("$.warnings[?(@.question)]").isEmpty());
+    }
+
+    @Test
+    void asksWhichOfTwoColumnsHasTheAddress() throws Exception {
+        byte[] file = "Nombre;Correo;Correo de contacto\nEva Rey;buzon.eva@example.org;eva.rey@example.org"
+                .getBytes(StandardCharsets.UTF_8);
+
+        upload("personas.csv", file, "")
+                .andExpect(jsonPath("$.ready[0].email").value("buzon.eva@example.org"))
+                .andExpect(jsonPath("$.warnings[0].question").value("columnFor.EMAIL"));
+        upload("personas.csv", file, "?answer=columnFor.EMAIL:C")
+                .andExpect(jsonPath("$.ready[0].email").value("eva.rey@example.org"));
+    }
+
+    @Test
+    void smallAccentsAmongCapitalsAreStillThoseOfWindows() throws Exception {
+        sample("capitals-small-accents-1252.csv", "")
+                .andExpect(jsonPath("$..displayName").value(hasItem("MARíA MUñOZ PEñA")))
+                .andExpect(jsonPath("$.warnings").isEmpty());
     }
 
     private ResultActions sample(String file, String query) throws Exception {

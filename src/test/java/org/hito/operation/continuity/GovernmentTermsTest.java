@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.hito.operation.continuity.GovernmentTerms.Term;
 import org.hito.platform.BadInput;
+import org.hito.testing.Mutator;
 import org.junit.jupiter.api.Test;
 
 class GovernmentTermsTest {
@@ -56,5 +57,12 @@ class GovernmentTermsTest {
 
         assertThat(terms.in("Cuenca")).extracting(Term::government).containsExactly("Alcaldía");
         assertThat(terms.text()).isEqualTo("Alcaldía | 1/2/2027 | 3\nCaldas | Gobernación | 31/12/2027 | 4");
+    }
+
+    @Test
+    void aDamagedTextGivesTermsOrAnError() {
+        Mutator.check(
+                it -> it.text("Presidencia | 2026-08-06 | 4; Bello | Alcaldía | 31/12/2027 | 4"),
+                it -> GovernmentTerms.typed(it).in("Bello").forEach(Object::toString));
     }
 }

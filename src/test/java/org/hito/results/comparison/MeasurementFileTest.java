@@ -98,6 +98,51 @@ class MeasurementFileTest {
     }
 
     @Test
+    void the_page_asks_for_the_block_first_and_then_for_the_column() {
+        Stage stage = scene.registered();
+        indicator(stage, "Empleos");
+        String block = "Fecha;Periodo;Empleos\n15/10/2025;2025-09;";
+        String path = "/initiatives/" + stage.initiative() + "/results/lines/look";
+        String columns = next(post(path).param("text", "Bello\n" + block + "7\nCali\n" + block + "8"), stage);
+
+        assertThat(page(200, get(columns), stage))
+                .contains("varias tablas", "Cali (desde la fila 4)")
+                .doesNotContain("Ver la vista previa");
+        assertThat(page(200, get(columns).param("block", "Cali"), stage))
+                .contains("¿Qué columna se importa como «Fecha»?", "Periodo (B), por ejemplo: 2025-09")
+                .contains("type=\"hidden\" name=\"block\" value=\"Cali\"");
+        page(422, post(columns).param("block", "Cali").param("column.A", "DAY"), stage);
+        String preview = next(
+                post(columns).param("block", "Cali").param("column.A", "DAY").param("columnFor.DAY", "B"), stage);
+        assertThat(page(200, get(preview), stage)).contains("Un valor está listo", "30 de septiembre de 2025", "Celda C6");
+        assertThat(page(200, get(columns), stage)).contains("name=\"columnFor.DAY\"", "value=\"ASSIGNED\"");
+    }
+
+    @Test
+    void the_preview_names_each_value_that_it_replaces() throws IOException {
+        Stage stage = scene.registered();
+        indicator(stage, "Ahorro en compras");
+        send(200, "", "Ahorro en compras;2026-04-03;7", stage);
+        MockMultipartFile file = new MockMultipartFile(
+                "file",
+                "valores.csv",
+                null,
+                new ClassPathResource("spreadsheets/replaces-stored-value.csv").getContentAsByteArray());
+
+        String read = Answer.of(
+                mvc,
+                200,
+                multipart("/api/initiatives/" + stage.initiative() + "/measurements/file")
+                        .file(file)
+                        .with(as.person(stage.director())));
+        assertThat(JsonPath.<List<Number>>read(read, "$.lines[*].replaces")).containsExactly(7);
+        assertThat(JsonPath.<List<String>>read(read, "$.warnings[*].code")).containsExactly("REPLACES");
+        String preview = next(multipart("/initiatives/" + stage.initiative() + "/results/lines/file").file(file), stage);
+        assertThat(page(200, get(preview), stage))
+                .contains("Ahorro en compras, 3 de abril de 2026: 7 se reemplaza por 9");
+    }
+
+    @Test
     void years_side_by_side_head_what_was_measured_in_each_and_a_share_is_what_the_cell_shows() throws IOException {
         Stage stage = scene.registered();
         String share = indicator(stage, "Empresas que exportan");

@@ -8,6 +8,7 @@ import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.YearMonth;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,12 +22,14 @@ import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.table.Workbook;
+import org.hito.spreadsheet.upload.ImportOptions;
 import org.hito.spreadsheet.value.ValueError;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.io.ClassPathResource;
 
 /** Files and layouts give the values that they mean, and so does the text that their preview returns. */
@@ -61,6 +64,8 @@ class MeasurementTableTest {
             date-cell-with-time.xlsx | Exp 2026-11-07 5
             merged-indicator.xlsx | Exp 2023-12-31 100, Exp 2024-12-31 110, Exp 2025-12-31 120
             footnotes-measurements.csv | Exp 2024-12-31 100, Exp 2025-12-31 110
+            inline-text-with-value.xlsx | Aho 2026-03-31 7
+            workbook-part-renamed.xlsx | Aho 2026-03-31 7
             strict-ooxml.xlsx | Exp 2026-11-03 1234.5, Emp 2026-10-05 2480, Aho 2026-09-28 12.25
             """)
     void reads_a_file_without_a_question(String name, String expected) throws IOException {
@@ -99,6 +104,19 @@ class MeasurementTableTest {
             Año;Mes;Ventas ~ 2024;Feb;7 ~ ;Ene;8 ~ ;Dic;9 | Ven 2024-02-29 7, Ven 2024-01-31 8, Ven ? 9
             Indicador;Tipo;2024;2025 ~ Ventas;Programado;;12 ~ Ventas;Ejecutado;11; | Ven 2024-12-31 11
             Año;Semestre;Ventas ~ 2024;1;7 ~ 2024;2;8 | Ven 2024-06-30 7, Ven 2024-12-31 8
+            Año;Cuatrimestre;Ventas ~ 2024;1;7 ~ 2024;II;8 | Ven 2024-04-30 7, Ven 2024-08-31 8
+            Año;Bimestre;Ventas ~ 2024;1;7 ~ 2024;V;8 | Ven 2024-02-29 7, Ven 2024-10-31 8
+            Bimestre;Ventas ~ 2024-1;7 ~ 2024-5;8 | Ven 2024-02-29 7, Ven 2024-10-31 8
+            Periodo;Ventas ~ 2024-I;7 ~ 2024-VI;8 | Ven 2024-02-29 7, Ven 2024-12-31 8
+            Periodo;Ventas ~ 2do cuatrimestre 2024;7 ~ Bimestre VI 2024;8 | Ven 2024-08-31 7, Ven 2024-12-31 8
+            Semana;Ventas ~ 2024-05;7 ~ 2024-06-30;8 | Ven ? 7, Ven 2024-06-30 8
+            Año;Quincena;Ventas ~ 2024;5;7 | Ven ? 7
+            Fecha;Periodo;Ventas ~ 15/09/2024;2024-09;7 | Ven 2024-09-15 7
+            Indicador;Fecha;Presupuesto;Presupuesto ejecutado ~ Ventas;2025;9;7 | Ven 2025-12-31 7
+            Indicador;Tipo;2025 ~ Ventas;Presupuesto;12 ~ Ventas;Real;11 | Ven 2025-12-31 11
+            Año;Responsable;Ventas ~ 2023;Ana;6 ~ 2024;Ana;7 ~ 2025;Luis;8 | Ven 2023-12-31 6, Ven 2024-12-31 7, Ven 2025-12-31 8
+            Fecha;Ventas ~ 2024;7 ~ Fecha;Ventas ~ 2025;8 | Ven 2024-12-31 7, Ven 2025-12-31 8
+            Mercado ~ Indicador;2024;2025 ~ Ventas;7;.. ~ Gente ~ Indicador;2024;2025 ~ Exportaciones;..;8 | Ven 2024-12-31 7, Exp 2025-12-31 8
             Año;Mes;Día;Ventas ~ 2024;3;4;7 | Ven 2024-03-04 7
             Año;Fecha;Ventas ~ 2024;2024-03-04;7 | Ven 2024-03-04 7
             Año;Mes;Fecha de corte;Ventas ~ 2024;5;2025-01-15;7 ~ 2024;6;2025-01-15;8 | Ven 2024-05-31 7, Ven 2024-06-30 8
@@ -281,6 +299,137 @@ class MeasurementTableTest {
         assertThat(values(mapping)).containsExactly("Ven 2025-12-31 ?");
         assertThat(values(answered(mapping, "valueColumn", "D"))).containsExactly("Ven 2025-12-31 8");
         assertThatThrownBy(() -> answered(mapping, "valueColumn", "Otra")).isInstanceOf(BadInput.class);
+    }
+
+    @Test
+    void asks_which_of_several_stacked_blocks_to_read() throws IOException {
+        Mapping mapping = answered(answered(file("stacked-city-blocks.csv"), "series", "Tasa de desocupación"), "indicator", "Ahorro en compras");
+
+        assertThat(mapping.remarks()).first().satisfies(it -> {
+            assertThat(it.code()).isEqualTo("BLOCKS_ASSUMED");
+            assertThat(it.options()).containsExactly("Medellín A.M.", "Cali A.M.", "ALL");
+        });
+        assertThat(values(answered(mapping, "block", "Medellín A.M.")))
+                .containsExactly("Aho 2026-01-31 7.1", "Aho 2026-02-28 7.4");
+        assertThat(values(answered(mapping, "block", "Cali A.M.")))
+                .containsExactly("Aho 2026-01-31 11.2", "Aho 2026-02-28 11.9", "Aho 2026-03-31 12.3");
+        assertThat(answered(mapping, "block", "Cali A.M.").settled()).isTrue();
+        assertThatThrownBy(() -> answered(mapping, "block", "Pasto")).isInstanceOf(BadInput.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Concepto;2024;2025 ~ Bello ~ Ventas;1;2 ~ Cali ~ Ventas;..;8",
+                "Encuesta ~ Bello ~ Año;Ventas ~ 2024;1 ~ Fuente: DANE ~  ~ Cali ~ Año;Ventas ~ 2025;8",
+                "Bello ~ Concepto;2022;2023 ~ Ventas;1;2 ~ Cali ~ Concepto;2024;2025 ~ Ventas;..;8",
+                "Bello ~ Serie;2025; ~ ;III;IV ~ Ventas;1;2 ~ Cali ~ Serie;2025; ~ ;III;IV ~ Ventas;..;8",
+                "Bello ~ Serie;ene-25;feb-25 ~ Ventas;1;2 ~ Cali ~ Serie;nov-25;dic-25 ~ Ventas;..;8"
+            })
+    void finds_blocks_under_subtitles_and_under_other_headings(String rows) {
+        Mapping mapping = text(rows.replace(" ~ ", "\n"));
+
+        assertThat(mapping.awaitsBlock()).isTrue();
+        assertThat(values(answered(mapping, "block", "Cali"))).containsExactly("Ven 2025-12-31 8");
+    }
+
+    @Test
+    void limits_the_values_of_the_chosen_block() {
+        String months = IntStream.range(0, 250)
+                .mapToObj(it -> ";" + YearMonth.of(2001, 1).plusMonths(it))
+                .collect(Collectors.joining());
+        Mapping mapping = text(IntStream.range(0, 210)
+                .mapToObj(it -> "Ciudad " + it + "\nConcepto" + months + "\nVentas" + ";7".repeat(250))
+                .collect(Collectors.joining("\n")));
+
+        assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("block");
+        assertThat(values(answered(mapping, "block", "Ciudad 209"))).hasSize(250);
+    }
+
+    @Test
+    void asks_about_a_text_column_that_divides_the_series() throws IOException {
+        Mapping countries = answered(file("countries-long.csv"), "indicator", "Exportaciones");
+        assertThat(countries.openQuestions()).extracting(Question::key).containsExactly("group");
+        assertThat(values(answered(countries, "group", "Surlandia")))
+                .containsExactly("Exp 2024-12-31 410000000", "Exp 2025-12-31 420000000");
+
+        Mapping plants = text("Planta;Turno;Año;Ventas\nSur, 2;Día;2025;1\nSur, 2;Noche;2025;2\nEste;Día;2025;3");
+        Answers splitAtComma = new ImportOptions(null, null, null, null, null, List.of("group:Sur", "2 · Noche")).toAnswers();
+        assertThat(values(plants.with(splitAtComma))).containsExactly("Ven 2025-12-31 2");
+    }
+
+    @Test
+    void a_caption_above_one_year_divides_nothing() throws IOException {
+        Mapping mapping = answered(file("caption-over-last-year.csv"), "indicator", "Ahorro en compras");
+
+        assertThat(mapping.settled()).isTrue();
+        assertThat(values(mapping)).hasSize(9).startsWith("Aho 2024-01-31 6.1").endsWith("Aho 2026-03-31 8.3");
+    }
+
+    @Test
+    void asks_which_column_dates_the_value() throws IOException {
+        Mapping mapping = file("date-and-period.csv");
+
+        assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("columnFor.DAY");
+        assertThat(values(mapping)).containsExactly("Aho 2026-10-15 8");
+        assertThat(values(answered(mapping, "columnFor.DAY", "C"))).containsExactly("Aho 2026-09-30 8");
+        assertThat(values(answered(text("Fecha;Año;Mes;Ventas\n15/10/2026;2026;9;8"), "columnFor.DAY", "B-C")))
+                .containsExactly("Ven 2026-09-30 8");
+    }
+
+    @Test
+    void reads_periods_of_four_months_and_asks_if_only_their_numbers_suggest_them() throws IOException {
+        Mapping named = answered(file("four-month-periods.csv"), "indicator", "Ahorro en compras");
+        assertThat(named.settled()).isTrue();
+        assertThat(values(named)).containsExactly("Aho 2026-04-30 7", "Aho 2026-08-31 8", "Aho 2025-12-31 6");
+
+        Mapping unnamed = text("Periodo;Ventas\n2025-III;6\n2026-I;7");
+        assertThat(unnamed.openQuestions()).extracting(Question::key).containsExactly("periodKind.A");
+        assertThat(values(unnamed)).containsExactly("Ven 2025-09-30 6", "Ven 2026-03-31 7");
+        assertThat(values(answered(unnamed, "periodKind", "FOUR_MONTHS")))
+                .containsExactly("Ven 2025-12-31 6", "Ven 2026-04-30 7");
+    }
+
+    @Test
+    void warns_about_half_converted_dates() throws IOException {
+        assertThat(answered(file("half-converted-dates.xlsx"), "indicator", "Ventas").remarks())
+                .extracting(it -> it.code() + it.rows())
+                .containsExactly("DATES_SWAPPED[2, 4]");
+    }
+
+    @Test
+    void reads_day_numbers_with_a_time() throws IOException {
+        assertThat(values(answered(file("serial-date-with-time.csv"), "indicator", "Ahorro en compras")))
+                .containsExactly("Aho 2026-06-30 8", "Aho 2026-07-31 9");
+    }
+
+    @Test
+    void never_proposes_a_budget() throws IOException {
+        Mapping mapping = file("budget-as-value.csv");
+
+        assertThat(mapping.settled()).isFalse();
+        assertThat(values(mapping)).containsExactly("Exp 2026-06-30 ?");
+    }
+
+    @Test
+    void asks_which_column_holds_the_value() {
+        Mapping mapping = text("Indicador;Fecha;Bruto;Neto\nVentas;2025;7;8");
+
+        assertThat(mapping.openQuestions()).extracting(Question::key).containsExactly("columnFor.VALUE");
+        assertThat(values(answered(mapping, "columnFor.VALUE", "D"))).containsExactly("Ven 2025-12-31 8");
+    }
+
+    @Test
+    void describes_the_readings_of_a_number_by_their_size() {
+        MessageSource texts = MessageBundles.of("i18n/import");
+        LocaleContextHolder.setLocale(Locale.forLanguageTag("es"));
+        try {
+            assertThat(text("Ventas;2025;6.164").openQuestions().get(0).options())
+                    .extracting(it -> it.label().in(texts))
+                    .containsExactlyInAnyOrder("unos seis mil (6\u00a0164)", "unos seis (6,1640)");
+        } finally {
+            LocaleContextHolder.resetLocaleContext();
+        }
     }
 
     private static List<String> quarters(String indicator, int first) {

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.hito.platform.BadInput;
 import org.hito.platform.TooLarge;
 import org.hito.platform.file.WrongFileType;
 import org.hito.platform.web.Csv;
+import org.hito.spreadsheet.table.LeftOut;
 import org.hito.spreadsheet.table.Sheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +110,31 @@ class CsvParserTest {
         assertThatThrownBy(() -> read("Nombre;Tipo\n" + line.repeat(Sheet.MAX_LINES + 1), StandardCharsets.UTF_8))
                 .isInstanceOf(TooLarge.class);
         assertThat(read("\n\n", StandardCharsets.UTF_8).header()).isEqualTo(List.of());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"IBM850", "x-MacRoman"})
+    void warns_about_a_rare_encoding(String charset) {
+        assertThat(read("Nombre\nAna Muñoz Peña\nJosé", Charset.forName(charset)).left())
+                .containsExactly(new LeftOut(LeftOut.Kind.RARE_ENCODING, 0, "Muñoz"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MARíA MUñOZ PEñA", "François Conceição", "Tubos de ½ pulgada"})
+    void one_odd_cell_does_not_change_the_encoding_of_a_file(String name) {
+        Sheet sheet = read("Nombre\n" + name + "\nJosé Muñoz".repeat(10), Charset.forName("windows-1252"));
+
+        assertThat(sheet.lines()).extracting(Sheet.Line::words).containsOnly(name, "José Muñoz");
+        assertThat(sheet.left()).isEmpty();
+    }
+
+    @Test
+    void the_cells_of_a_streamed_file_share_one_encoding() {
+        Charset dos = Charset.forName("IBM850");
+        UnaryOperator<String> decoder = CsvText.cellDecoder("Bogotá;Muñoz;Medellín".getBytes(dos));
+
+        assertThat(decoder.apply(new String("Bogotá".getBytes(dos), StandardCharsets.ISO_8859_1)))
+                .isEqualTo("Bogotá");
     }
 
     private static Sheet read(String text, Charset charset) {

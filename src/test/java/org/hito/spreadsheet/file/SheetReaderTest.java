@@ -8,13 +8,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.poi.hssf.usermodel.HSSFWorkbook;
 import org.hito.platform.BadInput;
+import org.hito.platform.TooLarge;
 import org.hito.platform.file.WrongFileType;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.table.Workbook;
+import org.hito.testing.Archives;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -123,6 +126,26 @@ class SheetReaderTest {
         byte[] whole = sample("all-cell-types." + extension);
 
         assertRejected(Arrays.copyOf(whole, whole.length / 2), SheetReader.BROKEN);
+    }
+
+    @Test
+    void names_the_password_of_an_ods_file() throws IOException {
+        Map<String, byte[]> parts = Archives.parts(sample("libreoffice.ods"));
+        parts.put("content.xml", new byte[] {-3, 17, 92, -120});
+        assertRejected(Archives.of(parts), SheetReader.BROKEN);
+
+        parts.remove("META-INF/manifest.xml");
+        parts.put("META-INF/manifest.xml", "<manifest:encryption-data/>".getBytes(StandardCharsets.UTF_8));
+        assertRejected(Archives.of(parts), SheetReader.LOCKED);
+    }
+
+    @Test
+    void the_files_of_one_upload_share_the_limits() {
+        byte[] wide = (";".repeat(1_999) + "x\n").repeat(1_600).getBytes(StandardCharsets.UTF_8);
+        CellBudget used = new CellBudget();
+        new SheetReader().open("first.csv", wide, used);
+
+        assertThatThrownBy(() -> new SheetReader().open("second.csv", wide, used)).isInstanceOf(TooLarge.class);
     }
 
     private static void assertRejected(byte[] content, String key) {

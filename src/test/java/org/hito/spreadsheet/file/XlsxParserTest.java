@@ -8,13 +8,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
-import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
-import org.apache.commons.compress.archivers.zip.ZipFile;
-import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
 import org.dhatim.fastexcel.VisibilityState;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
@@ -22,6 +21,7 @@ import org.hito.platform.TooLarge;
 import org.hito.platform.file.WrongFileType;
 import org.hito.spreadsheet.table.LeftOut;
 import org.hito.spreadsheet.table.Sheet;
+import org.hito.testing.Archives;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -123,7 +123,7 @@ class XlsxParserTest {
 
     private static byte[] withCells(String cells) throws IOException {
         byte[] file = patched(workbook(), "xl/worksheets/sheet2.xml", "<c r=\"A2\"", cells + "<c r=\"A2\"");
-        assertThat(file.length).isLessThan(100_000);
+        assertThat(file.length).isLessThan(200_000);
         return file;
     }
 
@@ -150,6 +150,33 @@ class XlsxParserTest {
         assertThat(sheet.left()).contains(new LeftOut(LeftOut.Kind.UNCALCULATED, 2, "Una"));
     }
 
+    @Test
+    void a_zero_is_no_result_if_the_workbook_was_never_calculated() throws IOException {
+        byte[] saved = withCells("<c r=\"D2\"><f>1+1</f><v>0</v></c><c><f>1+1</f><v>2</v></c><c><v>0</v></c>");
+        Sheet never = read(patched(saved, "xl/workbook.xml", "</workbook>", "<calcPr fullCalcOnLoad=\"1\"/></workbook>"));
+
+        assertThat(read(saved).lines().get(0).cells()).endsWith("0", "2", "0");
+        assertThat(never.lines().get(0).cells()).endsWith("#N/A", "2", "0");
+        assertThat(never.left()).contains(new LeftOut(LeftOut.Kind.UNCALCULATED, 2, "Una"));
+    }
+
+    @Test
+    void the_names_of_parts_may_have_any_case() throws IOException {
+        Map<String, byte[]> parts = new LinkedHashMap<>();
+        Archives.parts(workbook()).forEach((name, part) -> parts.put(name.toUpperCase(Locale.ROOT), part));
+
+        assertThat(read(Archives.of(parts))).isEqualTo(read(workbook()));
+    }
+
+    @Test
+    void a_very_long_row_keeps_its_cells_apart() throws IOException {
+        List<String> texts = List.of("a".repeat(30_000), "b".repeat(30_000), "c".repeat(30_000), "d");
+        String cells = "<c r=\"C2\"/>"
+                + texts.stream().map("<c t=\"str\"><v>%s</v></c>"::formatted).collect(Collectors.joining());
+
+        assertThat(read(withCells(cells)).lines().get(0).cells()).containsSequence(texts);
+    }
+
     private static Sheet read(byte[] content) {
         return new SheetReader().open("hoja.XLSX", content).sheet(row -> 0, null, null);
     }
@@ -172,39 +199,17 @@ class XlsxParserTest {
         return out.toByteArray();
     }
 
-    private static byte[] without(byte[] file, String part) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (ZipFile zip = ZipFile.builder()
-                        .setSeekableByteChannel(new SeekableInMemoryByteChannel(file))
-                        .get();
-                ZipOutputStream copy = new ZipOutputStream(out)) {
-            for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-                if (!entry.getName().equals(part)) {
-                    copy.putNextEntry(new ZipEntry(entry.getName()));
-                    copy.write(zip.getInputStream(entry).readAllBytes());
-                }
-            }
-        }
-        return out.toByteArray();
+    private static byte[] without(byte[] file, String part) {
+        Map<String, byte[]> parts = Archives.parts(file);
+        parts.remove(part);
+        return Archives.of(parts);
     }
 
-    private static byte[] patched(byte[] file, String part, String before, String after) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (ZipFile zip = ZipFile.builder()
-                        .setSeekableByteChannel(new SeekableInMemoryByteChannel(file))
-                        .get();
-                ZipOutputStream copy = new ZipOutputStream(out)) {
-            for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-                copy.putNextEntry(new ZipEntry(entry.getName()));
-                byte[] content = zip.getInputStream(entry).readAllBytes();
-                if (entry.getName().equals(part)) {
-                    String text = new String(content, StandardCharsets.UTF_8);
-                    assertThat(text).contains(before);
-                    content = text.replace(before, after).getBytes(StandardCharsets.UTF_8);
-                }
-                copy.write(content);
-            }
-        }
-        return out.toByteArray();
+    private static byte[] patched(byte[] file, String part, String before, String after) {
+        Map<String, byte[]> parts = Archives.parts(file);
+        String text = new String(Objects.requireNonNull(parts.get(part)), StandardCharsets.UTF_8);
+        assertThat(text).contains(before);
+        parts.put(part, text.replace(before, after).getBytes(StandardCharsets.UTF_8));
+        return Archives.of(parts);
     }
 }

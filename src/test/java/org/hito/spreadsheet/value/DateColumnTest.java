@@ -130,7 +130,11 @@ class DateColumnTest {
         assertThat(DateColumn.of("", cells("2025-2;2025-3"), null, null)
                         .periodKind()
                         .readings(Locale.ENGLISH))
-                .isEqualTo(Map.of(PeriodKind.MONTH, "February 28, 2025", PeriodKind.QUARTER, "June 30, 2025"));
+                .isEqualTo(Map.of(
+                        PeriodKind.MONTH, "February 28, 2025",
+                        PeriodKind.TWO_MONTHS, "April 30, 2025",
+                        PeriodKind.QUARTER, "June 30, 2025",
+                        PeriodKind.FOUR_MONTHS, "August 31, 2025"));
     }
 
     @Test

@@ -1,0 +1,37 @@
+package org.hito.form.typed;
+
+import java.util.stream.Stream;
+import org.hito.organisation.enrolment.Region;
+import org.hito.platform.TaxId;
+import org.hito.testing.Mutator;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whatever is typed into a field gives a value, no value or a clear error. */
+class MutatedTextTest {
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "$ 1'234.567,50 millones",
+                "9:15 p. m.",
+                "31 de diciembre de 2025",
+                "NIT 890.904.996-1",
+                "Ana <ana@example.org>",
+                "https://www.example.org/a?b=1",
+                "+57 (604) 444 0000 ext. 12",
+                "1. Bogotá, D.C., Bello y Caldas"
+            })
+    void everyReaderCopesWithDamagedText(String valid) {
+        Mutator.check(it -> it.text(valid), text -> {
+            TypedAmount.read(text, 2, "COP");
+            TypedQuantity.read(text, 2, "millones de pesos");
+            TypedNumber.read(text, 2);
+            TypedHour.read(text);
+            TypedDay.read(text, DateOrder.DMY, PeriodKind.MONTH);
+            Stream.of(TypedText.values()).forEach(it -> it.read(text));
+            TaxId.read(text);
+            Region.parse(text);
+        });
+    }
+}
