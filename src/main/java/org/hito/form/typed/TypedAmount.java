@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  */
 public final class TypedAmount {
     private static final int CENTS = 2;
+    private static final int MAX_LENGTH = 200;
     private static final Map<String, String> MARKS = Map.of(
             "COP", "COP|COL\\$|\\$|(?:DE)?PESOS?(?:COLOMBIANOS?)?|M/?CTE\\.?",
             "USD", "USD|US\\$|U\\$S|\\$|(?:DE)?D[O\u00d3]LAR(?:ES)?|DOLLARS?",
@@ -27,6 +28,9 @@ public final class TypedAmount {
 
     /** @param currency its code, empty where nobody has said it */
     public static Optional<BigDecimal> read(String typed, int decimals, String currency) {
+        if (typed.length() > MAX_LENGTH) {
+            return Optional.empty();
+        }
         String marks = currency.isEmpty() ? "\\$" : MARKS.getOrDefault(currency, Pattern.quote(currency));
         String text = TypedNumber.bare(typed)
                 .replaceFirst("(?iu)^(?:" + marks + ")+", "")

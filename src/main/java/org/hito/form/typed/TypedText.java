@@ -44,7 +44,7 @@ public enum TypedText {
                     .strip()
                     .replaceFirst("^[^<>]*<([^<>]*)>[.,;]*$", "$1")
                     .replaceFirst("(?i)^(?:mailto|smtp):([^?]*).*", "$1")
-                    .replaceFirst("[.,;]+$", "");
+                    .replaceFirst("(?<![.,;])[.,;]++$", "");
         }
     },
     /** An hour of the day as people say it, kept in 24 hours. */
@@ -59,6 +59,9 @@ public enum TypedText {
         @Override
         public String read(String typed) {
             String text = seen(typed).strip().replaceFirst("(?i)^" + LIST + " *", "");
+            if (text.length() > LONGEST_ACTIVITY) {
+                return typed;
+            }
             if (CODE.matcher(text).matches()) {
                 // a code that is none is refused by the pattern of the field, as words are
                 return ActivityClasses.of(text).map(ActivityClass::code).orElse(LIST + " " + text);
@@ -73,6 +76,7 @@ public enum TypedText {
     };
 
     private static final String LIST = "CIIU";
+    private static final int LONGEST_ACTIVITY = 500;
     private static final Pattern CODE = Pattern.compile("[0-9]{4}");
 
     public static final String PROPERTY = "holds";

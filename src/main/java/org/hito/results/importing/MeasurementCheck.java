@@ -122,7 +122,7 @@ class MeasurementCheck {
                     equal.stream().noneMatch(it -> current.contains(it.id())),
                     List.of());
         }
-        List<FieldError> dayErrors = dayErrors(indicator, form, firm != null);
+        List<FieldError> dayErrors = dayErrors(form);
         CheckedValue.Outcome outcome = dayErrors.isEmpty() ? CheckedValue.Outcome.READY : CheckedValue.Outcome.INVALID;
         return new CheckedValue(read, firm, form, running(indicator, sameDay), outcome, false, false, dayErrors);
     }
@@ -135,10 +135,9 @@ class MeasurementCheck {
                 .orElse(null);
     }
 
-    /** The value of a firm may be older than the baseline. Each error names the day, because a row can have several. */
-    private List<FieldError> dayErrors(Indicator indicator, RecordMeasurementForm form, boolean ofFirm) {
-        return record.wrong(indicator, form).stream()
-                .filter(it -> !ofFirm || !it.code().equals("min"))
+    /** A value from before the baseline is history. Each error names the day, because a row can have several. */
+    private List<FieldError> dayErrors(RecordMeasurementForm form) {
+        return record.wrongInImport(form.day()).stream()
                 .map(it -> new FieldError(
                         it.field(),
                         it.code(),
