@@ -20,6 +20,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 @Component
 class ChainedTrail implements Trail, Trail.EngineHistory {
 
+    /** Bounds the memory of a large import. Writing early locks the heads of its streams until the commit. */
+    private static final int MAX_PENDING = 5_000;
+
     private final CurrentActor currentActor;
     private final Clock clock;
     private final ChainWriter writer;
@@ -103,6 +106,12 @@ class ChainedTrail implements Trail, Trail.EngineHistory {
         private int written;
 
         void add(Pending entry) {
+            // A rollback to a savepoint may need the entries again, so they are released only outside one.
+            if (entries.size() >= MAX_PENDING && marks.isEmpty()) {
+                write();
+                entries.clear();
+                written = 0;
+            }
             entry.engine.addAll(unattached);
             unattached.clear();
             entries.add(entry);
