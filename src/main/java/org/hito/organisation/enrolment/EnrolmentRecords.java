@@ -80,7 +80,8 @@ class EnrolmentRecords implements RecordDeclaration {
         return List.of(RecordType.of("enrolment", "enrolment")
                 .liveTable(LiveTable.of(
                                 "enrolments",
-                                "enrolment it JOIN organisation o ON o.id = it.organisation",
+                                "enrolment it JOIN organisation o ON o.id = it.organisation AND "
+                                        + EnrolmentTable.notSuperseded("it"),
                                 "/initiatives/{it.initiative}/enrolments")
                         .initiative("it.initiative")
                         .organisation("it.organisation")

@@ -24,6 +24,20 @@ class EnrolmentTable {
     static final String SELECT =
             "SELECT e.*, o.name AS firm FROM enrolment e JOIN organisation o ON o.id = e.organisation";
 
+    private static final String NEWEST_FIRST = " ORDER BY e.requested_at DESC, e.id";
+
+    /** An SQL condition that the row with this alias is no failed attempt that another one has replaced. */
+    static String notSuperseded(String alias) {
+        return """
+                (%1$s.status NOT IN ('INCOMPLETE', 'NOT_ELIGIBLE') OR NOT EXISTS (
+                    SELECT 1 FROM enrolment later
+                    WHERE later.initiative = %1$s.initiative AND later.organisation = %1$s.organisation
+                      AND (later.status IN ('REQUESTED', 'ENROLLED', 'TO_DECIDE')
+                        OR (later.requested_at, %1$s.id) > (%1$s.requested_at, later.id))))
+                """
+                .formatted(alias);
+    }
+
     private final JdbcClient jdbc;
 
     EnrolmentTable(JdbcClient jdbc) {
@@ -63,7 +77,7 @@ class EnrolmentTable {
 
     /** Newest first. */
     List<Enrolment> of(UUID initiative) {
-        return jdbc.sql(SELECT + " WHERE e.initiative = ? ORDER BY e.requested_at DESC, e.id")
+        return jdbc.sql(SELECT + " WHERE e.initiative = ? AND " + notSuperseded("e") + NEWEST_FIRST)
                 .param(initiative)
                 .query(ROW)
                 .list();
@@ -79,7 +93,7 @@ class EnrolmentTable {
     }
 
     List<Enrolment> ofFirm(UUID organisation) {
-        return jdbc.sql(SELECT + " WHERE e.organisation = ? ORDER BY e.requested_at DESC, e.id")
+        return jdbc.sql(SELECT + " WHERE e.organisation = ? AND " + notSuperseded("e") + NEWEST_FIRST)
                 .param(organisation)
                 .query(ROW)
                 .list();

@@ -212,6 +212,9 @@ class AdmissionTest {
         assertThat(page(stage)).contains("se puede proponer de nuevo").doesNotContain("no tiene municipio");
         assertThat(JsonPath.<String>read(send(201, stage, post(propose), body), "$.standing"))
                 .isEqualTo("REQUESTED");
+        assertThat(JsonPath.<List<String>>read(send(200, stage, get(propose), null), "$.items[*].standing"))
+                .as("the failed attempt is not listed beside the new one")
+                .containsExactly("REQUESTED");
     }
 
     @Test
