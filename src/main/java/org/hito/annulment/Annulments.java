@@ -4,6 +4,7 @@ import java.sql.Timestamp;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -150,23 +151,37 @@ public class Annulments {
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void add(String type, UUID id, String grounds, @Nullable UUID replacedBy, TrailEntry entry) {
+        add(type, Map.of(id, entry), grounds, replacedBy);
+    }
+
+    /** Annuls many records with one statement. Each id has its audit entry. */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void addAll(String type, Map<UUID, TrailEntry> entries, String grounds) {
+        add(type, entries, grounds, null);
+    }
+
+    private void add(String type, Map<UUID, TrailEntry> entries, String grounds, @Nullable UUID replacedBy) {
         Instant now = clock.instant();
         jdbc.sql(
                         """
-                        INSERT INTO annulment (type, record, initiative, title, grounds, replaced_by, person, at)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?)
+                        INSERT INTO annulment (type, grounds, replaced_by, person, at, record, initiative, title)
+                        SELECT ?, ?, ?::uuid, ?, ?::timestamptz, * FROM unnest(?::uuid[], ?::uuid[], ?::text[])
                         """)
-                .params(type, id)
-                .param(entry.stream().initiative().orElse(null))
-                .param(entry.data().get(TITLE))
-                .param(grounds)
+                .params(type, grounds)
                 .param(replacedBy)
                 .params(currentActor.person(), Timestamp.from(now))
+                .param(entries.keySet().toArray(UUID[]::new))
+                .param(entries.values().stream()
+                        .map(it -> it.stream().initiative().orElse(null))
+                        .toArray(UUID[]::new))
+                .param(entries.values().stream()
+                        .map(it -> Objects.toString(it.data().get(TITLE), null))
+                        .toArray(String[]::new))
                 .update();
-        trail.record(entry.with(RECORD, id.toString())
+        entries.forEach((id, entry) -> trail.record(entry.with(RECORD, id.toString())
                 .with("grounds", grounds)
                 .with("replacedBy", Objects.toString(replacedBy, null))
-                .with("annulledAt", now.toString()));
+                .with("annulledAt", now.toString())));
     }
 
     /** Deletes the annulments of records whose rows are being deleted. The caller logs that. */

@@ -48,11 +48,11 @@ class DemoActors {
 
     /** In the name of whoever acts. */
     void bring() {
-        ActorImport read = importer.read(new UploadedFile(FILE, content()), Answers.NONE, null);
+        ActorImport read = importer.read(new UploadedFile(FILE, content()), Answers.NONE, null, null);
         if (read.bad() > 0) {
             throw new IllegalStateException(read.bad() + " lines of the demonstration's actors are wrong");
         }
-        runner.run(ConfirmImport.class, Target.of(read.id()), new ConfirmImport.SentConfirmation(false));
+        runner.run(ConfirmImport.class, Target.of(read.id()), new ConfirmImport.SentConfirmation(false, null, null, null, null, null));
     }
 
     /** Phase I does not ask of its firms whether they are constituted; whoever keeps the register finds out. */

@@ -5,6 +5,7 @@
 @ApplicationModule(
         allowedDependencies = {
             "annulment",
+            "annulment :: batch",
             "audit",
             "audit :: *",
             "command",
@@ -22,6 +23,7 @@
             "organisation :: *",
             "platform",
             "register",
+            "spreadsheet :: *",
             "workflow",
             "workflow :: *"
         })

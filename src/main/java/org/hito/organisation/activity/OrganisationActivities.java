@@ -1,6 +1,10 @@
 package org.hito.organisation.activity;
 
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.hito.audit.record.Aspect;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
@@ -55,6 +59,21 @@ public class OrganisationActivities implements RecordDeclaration {
                 .optional()
                 .orElseGet(() ->
                         new OrganisationActivity(organisation.id(), organisation.name(), CiiuRevision.FOURTH, "", ""));
+    }
+
+    /** The same for many organisations. Those that do not exist are left out. */
+    Map<UUID, OrganisationActivity> of(Collection<UUID> ids) {
+        Map<UUID, OrganisationActivity> found = new HashMap<>();
+        organisations
+                .known(ids)
+                .forEach(it ->
+                        found.put(it.id(), new OrganisationActivity(it.id(), it.name(), CiiuRevision.FOURTH, "", "")));
+        jdbc.sql("SELECT it.id AS organisation, it.name, codes.* FROM " + WITH_CODES + "WHERE it.id = ANY (?)")
+                .param(ids.toArray(UUID[]::new))
+                .query(Rows.of(OrganisationActivity.class))
+                .list()
+                .forEach(it -> found.put(it.organisation(), it));
+        return found;
     }
 
     @Override

@@ -1,10 +1,10 @@
 package org.hito.organisation.activity;
 
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.audit.ChangeLog;
-import org.hito.audit.Trail;
 import org.hito.command.CommandRoute;
 import org.hito.command.Edit;
 import org.hito.form.FieldError;
@@ -21,7 +21,6 @@ import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.jspecify.annotations.Nullable;
-import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Replaces an organisation's codes. It is a command of its own, so that clients that replace the other data do not erase them. */
@@ -37,14 +36,12 @@ public class SetActivityCodes implements FormCommand<Organisation, OrganisationA
 
     private final OrganisationActivities activities;
     private final Organisations organisations;
-    private final JdbcClient jdbc;
-    private final Trail trail;
+    private final ActivityTable table;
 
-    SetActivityCodes(OrganisationActivities activities, Organisations organisations, JdbcClient jdbc, Trail trail) {
+    SetActivityCodes(OrganisationActivities activities, Organisations organisations, ActivityTable table) {
         this.activities = activities;
         this.organisations = organisations;
-        this.jdbc = jdbc;
-        this.trail = trail;
+        this.table = table;
     }
 
     @Override
@@ -87,14 +84,7 @@ public class SetActivityCodes implements FormCommand<Organisation, OrganisationA
                 form.revision(),
                 normalised(form.mainCode()),
                 normalised(form.otherCodes()));
-        jdbc.sql(
-                        """
-                        INSERT INTO organisation_activity (id, revision, main_code, other_codes) VALUES (?, ?, ?, ?)
-                        ON CONFLICT (id) DO UPDATE SET revision = excluded.revision, main_code = excluded.main_code, other_codes = excluded.other_codes
-                        """)
-                .params(set.organisation(), set.revision().name(), set.mainCode(), set.otherCodes())
-                .update();
-        trail.record(OrganisationActivities.TYPE.entry(OrganisationActivities.SET, set));
+        table.set(List.of(set));
         return set;
     }
 

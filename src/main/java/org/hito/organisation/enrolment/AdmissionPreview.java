@@ -1,14 +1,18 @@
 package org.hito.organisation.enrolment;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.IntFunction;
 import org.hito.organisation.register.ActorFacts;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.RegisterPreview;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Shows what {@link Admission} would decide about the firms in a form, before the form is submitted. */
@@ -37,22 +41,35 @@ public class AdmissionPreview {
             return Map.of();
         }
         List<Organisation> organisations = register.after(initiative, rows);
+        List<Optional<Outcome>> found = of(initiative, organisations, i -> rows.get(i).chainLink());
+        Map<ActorFacts, Outcome> outcomes = new HashMap<>();
+        for (int i = 0; i < rows.size(); i++) {
+            ActorFacts row = rows.get(i);
+            found.get(i).ifPresent(it -> outcomes.put(row, it));
+        }
+        return outcomes;
+    }
+
+    /** @param links the chain link that was given for the organisation at an index */
+    List<Optional<Outcome>> of(UUID initiative, List<Organisation> organisations, IntFunction<@Nullable ChainLink> links) {
         Map<UUID, Enrolment> known = enrolments.last(initiative);
         Map<UUID, AdmissionTable.Elsewhere> elsewhere = table.elsewhere(
                 initiative, organisations.stream().map(Organisation::id).toList());
         EligibilityRules.Current rules = eligibility.current();
-        Map<ActorFacts, Outcome> outcomes = new HashMap<>();
-        for (int i = 0; i < rows.size(); i++) {
-            ActorFacts row = rows.get(i);
+        List<Optional<Outcome>> outcomes = new ArrayList<>();
+        for (int i = 0; i < organisations.size(); i++) {
             Organisation firm = organisations.get(i);
             Enrolment last = known.get(firm.id());
             if (last != null && !Admission.asked(last)) {
-                outcomes.put(row, new Outcome(last.status(), last.reasons()));
+                outcomes.add(Optional.of(new Outcome(last.status(), last.reasons())));
             } else if (firm.kind() == ActorKind.FIRM) {
-                ChainLink link = row.chainLink() == null ? Participation.link(firm, last) : row.chainLink();
+                ChainLink given = links.apply(i);
+                ChainLink link = given == null ? Participation.link(firm, last) : given;
                 AdmissionTable.Elsewhere others = elsewhere.get(firm.id());
                 List<String> reasons = Admission.reasons(rules.evaluate(firm, link, others), others);
-                outcomes.put(row, new Outcome(Admission.status(reasons), reasons));
+                outcomes.add(Optional.of(new Outcome(Admission.status(reasons), reasons)));
+            } else {
+                outcomes.add(Optional.empty());
             }
         }
         return outcomes;

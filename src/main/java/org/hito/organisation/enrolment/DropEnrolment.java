@@ -108,7 +108,7 @@ public class DropEnrolment implements InputCommand<Enrolment, SentGrounds, None>
     }
 
     /** A firm does not stay bound to an initiative in which it does not take part. */
-    private void end(Enrolment enrolment, @Nullable UUID by, @Nullable String grounds) {
+    void end(Enrolment enrolment, @Nullable UUID by, @Nullable String grounds) {
         if (enrolment.open()) {
             drop(enrolment, by, grounds);
         } else {

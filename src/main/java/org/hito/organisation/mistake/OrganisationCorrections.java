@@ -177,7 +177,11 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
         }
         rows.delete(ids);
         all.forEach(it -> annulments.add(
-                type(), it.id(), grounds, null, entry(RECORDS.annulled(), it).with("facts", Organisations.facts(it))));
+                type(), it.id(), grounds, null, annulled(it)));
+    }
+
+    static TrailEntry annulled(Organisation organisation) {
+        return entry(RECORDS.annulled(), organisation).with("facts", Organisations.facts(organisation));
     }
 
     private static TrailEntry entry(String event, Organisation organisation) {

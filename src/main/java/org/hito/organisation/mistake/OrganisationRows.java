@@ -30,11 +30,11 @@ class OrganisationRows {
     }
 
     /** Keeps out changes, and new rows that refer to the organisation. */
-    void lock(UUID id) {
-        jdbc.sql("SELECT id FROM organisation WHERE id = ? FOR UPDATE")
-                .param(id)
+    void lock(UUID... ids) {
+        jdbc.sql("SELECT id FROM organisation WHERE id = ANY (?) ORDER BY id FOR UPDATE")
+                .param(ids)
                 .query(UUID.class)
-                .optional();
+                .list();
     }
 
     /** The organisation and the duplicates that were merged into it. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
@@ -25,7 +26,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class ActorRegister {
 
     /** Nobody has said whether it is a firm, and so no rule was asked. */
-    private static final String KIND_UNKNOWN = "KIND_UNKNOWN";
+    public static final String KIND_UNKNOWN = "KIND_UNKNOWN";
 
     private final ActorStore store;
     private final Organisations organisations;
@@ -146,27 +147,47 @@ public class ActorRegister {
     @Transactional(propagation = Propagation.MANDATORY)
     public void enrol(UUID initiative, Organisation firm, ChainLink link) {
         Known known = locked(initiative);
-        UUID there = store.organisations(initiative).entrySet().stream()
-                .filter(it -> it.getValue().equals(firm.id()))
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse(null);
-        ActorFacts facts = new ActorFacts(
-                firm.name(), firm.kind(), link, firm.size(), firm.anchor(), firm.municipality(), null, null, null);
-        ClusterActor before = known.actors.values().stream()
-                .filter(it -> it.id().equals(there))
-                .findFirst()
-                .orElse(null);
-        if (before == null) {
-            String key = ClusterActor.normalised(firm.name());
-            ClusterActor added = ClusterActor.first(UUID.randomUUID(), facts);
-            store.insert(initiative, firm.id(), known.actors.containsKey(key) ? key + " " + firm.taxId() : key, added);
-            identified(initiative, firm.id(), added);
-            store.joined(List.of(added.id()));
-        } else {
-            changed(initiative, before, before.with(facts));
-            store.joined(List.of(before.id()));
+        ClusterActor before = known.of(firm.id()).orElse(null);
+        if (before != null) {
+            changed(initiative, before, before.with(facts(firm, link)));
         }
+        store.joined(List.of((before == null ? insert(known, firm, link) : before).id()));
+    }
+
+    /**
+     * Adds registered organisations that are to take part. The eligibility rules decide about the firms. The data of
+     * those that are actors already does not change.
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void add(UUID initiative, List<Organisation> joining, Function<Organisation, @Nullable ChainLink> link) {
+        Known known = locked(initiative);
+        store.joined(joining.stream()
+                .map(it -> known.of(it.id())
+                        .orElseGet(() -> insert(known, it, link.apply(it)))
+                        .id())
+                .toList());
+        events.publishEvent(new ActorsJoin(
+                initiative,
+                joining.stream()
+                        .map(it -> new ActorsJoin.Named(it.id(), link.apply(it)))
+                        .toList()));
+    }
+
+    private ClusterActor insert(Known known, Organisation organisation, @Nullable ChainLink link) {
+        String name = ClusterActor.normalised(organisation.name());
+        String key = known.actors.containsKey(name)
+                ? name + " " + Objects.toString(organisation.taxId(), organisation.id().toString())
+                : name;
+        ClusterActor added = ClusterActor.first(UUID.randomUUID(), facts(organisation, link));
+        store.insert(known.initiative, organisation.id(), key, added);
+        known.actors.put(key, added);
+        known.organisations.put(added.id(), organisation.id());
+        identified(known.initiative, organisation.id(), added);
+        return added;
+    }
+
+    private static ActorFacts facts(Organisation it, @Nullable ChainLink link) {
+        return new ActorFacts(it.name(), it.kind(), link, it.size(), it.anchor(), it.municipality(), null, null, null);
     }
 
     /** All actors of an initiative, by name. */
@@ -197,7 +218,13 @@ public class ActorRegister {
 
     private Known known(UUID initiative) {
         Known known = new Known(initiative);
-        store.actors(initiative).forEach(it -> known.actors.put(ClusterActor.normalised(it.name()), it));
+        for (ClusterActor it : store.actors(initiative)) {
+            ClusterActor namesake = known.actors.put(ClusterActor.normalised(it.name()), it);
+            if (namesake != null) {
+                // It must still be found by its organisation, or it would be added a second time.
+                known.actors.put(namesake.id().toString(), namesake);
+            }
+        }
         known.organisations.putAll(store.organisations(initiative));
         known.former.putAll(formerNames.actors(initiative));
         return known;

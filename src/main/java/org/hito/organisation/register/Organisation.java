@@ -29,7 +29,7 @@ public record Organisation(
     }
 
     /** The organisation with what the form of an initiative tells; nothing that is known already is overwritten. */
-    Organisation learning(ActorFacts facts) {
+    public Organisation learning(ActorFacts facts) {
         return new Organisation(
                 id,
                 name,

@@ -86,6 +86,20 @@ class OrganisationBatchTable {
         return found;
     }
 
+    Map<UUID, Organisation> current(Collection<UUID> ids) {
+        Map<UUID, Organisation> found = new HashMap<>();
+        jdbc.sql(
+                        """
+                        SELECT asked.id AS asked, o.* FROM organisation asked
+                        JOIN organisation o ON o.id = coalesce(asked.merged_into, asked.id) WHERE asked.id = ANY (?)
+                        """)
+                .param(ids.toArray(UUID[]::new))
+                .query(row -> {
+                    found.put(row.getObject("asked", UUID.class), OrganisationTable.row(row, 0));
+                });
+        return found;
+    }
+
     List<Organisation> standing(Collection<UUID> ids) {
         return jdbc.sql("SELECT * FROM organisation WHERE id = ANY (?) AND merged_into IS NULL")
                 .param(ids.toArray(UUID[]::new))

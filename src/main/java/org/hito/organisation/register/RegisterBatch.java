@@ -2,10 +2,11 @@ package org.hito.organisation.register;
 
 import java.time.Clock;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
@@ -87,16 +88,21 @@ public class RegisterBatch {
         events.publishEvent(new OrganisationCorrected(after.id()));
     }
 
-    /** The one with the nearest name, for those of these normalised names that are nearly the same as one. */
-    public Map<String, String> similar(Collection<String> normalised, Runnable looked) {
+    /** Finds the registered name that is nearly the same as a normalised one. It holds all names, so reuse it. */
+    public Function<String, Optional<String>> similarNames() {
         Map<String, String> names = batch.names();
         NearNames registered = new NearNames(names.keySet());
-        Map<String, String> similar = new HashMap<>();
-        for (String name : normalised) {
-            registered.to(name, SIMILAR).map(names::get).ifPresent(it -> similar.put(name, it));
-            looked.run();
-        }
-        return similar;
+        return name -> registered.to(name, SIMILAR).map(names::get);
+    }
+
+    /** The organisation that each normalised name means: the same spelling, or the only one apart from the legal form. */
+    public Map<String, Organisation> matching(List<String> normalised) {
+        return batch.matching(normalised);
+    }
+
+    /** The organisation that each id stands for today. One that was merged leads to its survivor. */
+    public Map<UUID, Organisation> current(Collection<UUID> ids) {
+        return batch.current(ids);
     }
 
     /** @param source where they come from, for the record */

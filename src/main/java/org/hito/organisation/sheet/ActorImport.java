@@ -1,5 +1,6 @@
 package org.hito.organisation.sheet;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param corrections lines that say something else of a registered organisation than the register
  * @param digits good lines whose tax id came without its check digit, which was worked out
  * @param imported how many were, once it is confirmed
+ * @param enrolment null if the organisations join no initiative
+ * @param batch the confirmed import by which its latest confirmation or correction can be annulled
  */
 public record ActorImport(
         UUID id,
@@ -48,11 +51,18 @@ public record ActorImport(
         int corrections,
         int similar,
         int digits,
-        @Nullable Integer imported) {
+        @Nullable Integer imported,
+        @Nullable EnrolmentChoice enrolment,
+        @Nullable UUID batch) {
 
     public enum Status {
         PREVIEWED,
         CONFIRMED
+    }
+
+    /** The id that the organisation of a new line gets. */
+    static UUID newOrganisation(UUID file, int line) {
+        return UUID.nameUUIDFromBytes((file + "/" + line).getBytes(StandardCharsets.UTF_8));
     }
 
     public int bad() {

@@ -1,5 +1,6 @@
 package org.hito.organisation.sheet;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -11,7 +12,6 @@ import org.hito.platform.Cursor;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
 import org.hito.platform.StateMoved;
-import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -53,7 +53,9 @@ public class ActorImports implements SubjectLoader<ActorImport> {
 
     /** All wrong lines that have to be corrected in the file. */
     public List<ImportLine> toMend(ActorImport read) {
-        return table.lines(read.id(), ImportTable.Which.TO_MEND, 0, Sheet.MAX_LINES);
+        List<ImportLine> lines = new ArrayList<>();
+        table.inBatches(read.id(), ImportTable.Which.TO_MEND, lines::addAll);
+        return lines;
     }
 
     /** Lines that say something else of a registered organisation than the register. */
@@ -76,6 +78,12 @@ public class ActorImports implements SubjectLoader<ActorImport> {
         return "/actors/imports/" + file.id();
     }
 
+    /** The number of the line that a cursor points to. */
+    static int line(@Nullable String after) {
+        Cursor cursor = Cursor.parse(after, 1);
+        return cursor == null ? 0 : (int) Math.max(0, Math.min(cursor.number(0), Integer.MAX_VALUE));
+    }
+
     static void mustBeOpen(ActorImport read) {
         if (!read.open()) {
             throw StateMoved.slip("problem.actor-import-done");
@@ -83,8 +91,6 @@ public class ActorImports implements SubjectLoader<ActorImport> {
     }
 
     private PageOf<ImportLine> page(ActorImport read, ImportTable.Which which, @Nullable String after, int limit) {
-        Cursor cursor = Cursor.parse(after, 1);
-        int line = cursor == null ? 0 : Math.toIntExact(Math.min(cursor.number(0), Integer.MAX_VALUE));
-        return PageOf.cut(table.lines(read.id(), which, line, limit + 1), limit, it -> Cursor.of(it.number()));
+        return PageOf.cut(table.lines(read.id(), which, line(after), limit + 1), limit, it -> Cursor.of(it.number()));
     }
 }

@@ -5,6 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.hito.form.FieldError;
 import org.hito.organisation.register.ClusterActor;
 import org.hito.organisation.register.RegisterActorForm;
@@ -13,16 +16,20 @@ import org.hito.organisation.register.TaxIdRule;
 import org.hito.platform.PlainName;
 import org.hito.platform.TaxId;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
 
-/** Which good lines register what is there already: in the register, or in an earlier line of the file. */
-@Component
-class Clashes {
+/** Finds the valid lines that repeat the register or an earlier line. One instance is given all batches of one file. */
+final class Clashes {
 
     private final RegisterBatch register;
+    private final Supplier<Function<String, Optional<String>>> registeredNames;
+    private final Map<String, Integer> seenTaxIds = new HashMap<>();
+    private final Map<String, Integer> seenNames = new HashMap<>();
+    private final Map<String, String> seenBareNames = new HashMap<>();
 
     Clashes(RegisterBatch register) {
         this.register = register;
+        this.registeredNames = SingletonSupplier.of(register::similarNames);
     }
 
     /** The lines, those with a tax id or a name that is taken as wrong ones. */
@@ -31,40 +38,30 @@ class Clashes {
                 lines.stream().map(Clashes::taxId).filter(Objects::nonNull).toList());
         Map<String, String> names = register.byNames(
                 lines.stream().filter(ImportLine::good).map(Clashes::name).toList());
-        Map<String, Integer> seenTaxIds = new HashMap<>();
-        Map<String, Integer> seenNames = new HashMap<>();
         List<ImportLine> found = new ArrayList<>(lines.size());
         for (ImportLine line : lines) {
-            FieldError error = line.good() ? error(line, taxIds, names, seenTaxIds, seenNames) : null;
+            FieldError error = line.good() ? error(line, taxIds, names) : null;
             found.add(error == null ? line : line.wrong(error));
         }
         return found;
     }
 
     /** The good lines with nearly the name of an organisation, or of an earlier line. */
-    List<ImportLine> alike(List<ImportLine> lines, Runnable looked) {
-        Map<String, String> names = register.similar(
-                lines.stream().filter(ImportLine::good).map(Clashes::name).toList(), looked);
-        Map<String, String> seen = new HashMap<>();
+    List<ImportLine> alike(List<ImportLine> lines) {
         return lines.stream()
                 .map(line -> {
                     if (!line.good()) {
                         return line;
                     }
                     String bare = PlainName.withoutLegalForm(name(line));
-                    String earlier = seen.putIfAbsent(bare, Objects.requireNonNull(line.name()));
-                    String other = names.getOrDefault(name(line), earlier);
+                    String earlier = seenBareNames.putIfAbsent(bare, Objects.requireNonNull(line.name()));
+                    String other = registeredNames.get().apply(name(line)).orElse(earlier);
                     return other == null ? line : line.like(other);
                 })
                 .toList();
     }
 
-    private static @Nullable FieldError error(
-            ImportLine line,
-            Map<String, String> taxIds,
-            Map<String, String> names,
-            Map<String, Integer> seenTaxIds,
-            Map<String, Integer> seenNames) {
+    private @Nullable FieldError error(ImportLine line, Map<String, String> taxIds, Map<String, String> names) {
         String taxId = taxId(line);
         if (taxId != null && taxIds.containsKey(taxId)) {
             return TaxIdRule.taken(Objects.requireNonNull(taxIds.get(taxId)));

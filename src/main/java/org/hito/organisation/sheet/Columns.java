@@ -1,7 +1,9 @@
 package org.hito.organisation.sheet;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.hito.organisation.register.ActorKind;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.mapping.ImportField;
@@ -17,19 +19,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind of all rows, if no column has it
  */
-record Columns(MappedSheet mapped, @Nullable ActorKind kind) {
+record Columns(MappedSheet mapped, @Nullable ActorKind kind, TaxIdCells taxIds) {
+
+    /** A chamber writes "73001 - IBAGUE". */
+    private static final Pattern MUNICIPALITY_CODE = Pattern.compile("^[0-9]{4,5} ?- ?(?=\\p{L})");
 
     private static final int LONGEST_HEADING = 60;
 
-    static Columns of(MappedSheet mapped) {
+    static Columns of(MappedSheet mapped, TaxIdCells taxIds) {
         if (mapped.has(Column.KIND.name())) {
-            return new Columns(mapped, null);
+            return new Columns(mapped, null, taxIds);
         }
         ActorKind kind = mapped.answers().get(OrganisationSchema.KIND, ActorKind.class);
         if (kind == null) {
             throw new BadInput("problem.actor-import-kind-missing");
         }
-        return new Columns(mapped, kind);
+        return new Columns(mapped, kind, taxIds);
     }
 
     List<Sheet.Line> lines() {
@@ -48,13 +53,21 @@ record Columns(MappedSheet mapped, @Nullable ActorKind kind) {
         ImportField field = mapped.field(index);
         return new TakenColumn(
                 heading.substring(0, Math.min(heading.length(), LONGEST_HEADING)),
-                field == null ? null : Column.valueOf(field.key()));
+                constant(Column.values(), field),
+                constant(DetailColumn.values(), field));
+    }
+
+    private static <E extends Enum<E>> @Nullable E constant(E[] constants, @Nullable ImportField field) {
+        return Stream.of(constants)
+                .filter(it -> field != null && it.name().equals(field.key()))
+                .findFirst()
+                .orElse(null);
     }
 
     /** The headings of the columns that are not used. */
     List<String> unused() {
         return all().stream()
-                .filter(it -> it.column() == null)
+                .filter(it -> it.column() == null && it.detail() == null)
                 .map(TakenColumn::heading)
                 .filter(it -> !it.isEmpty())
                 .toList();
@@ -72,6 +85,9 @@ record Columns(MappedSheet mapped, @Nullable ActorKind kind) {
         Cell cell = mapped.cell(line, column.name());
         if (cell.blank() || (column != Column.NAME && NoValue.is(cell))) {
             return "";
+        }
+        if (column == Column.MUNICIPALITY) {
+            return MUNICIPALITY_CODE.matcher(cell.text()).replaceFirst("");
         }
         // A cell may list its chain links on separate lines.
         return column == Column.CHAIN_LINKS

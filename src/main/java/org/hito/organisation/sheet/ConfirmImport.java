@@ -1,33 +1,50 @@
 package org.hito.organisation.sheet;
 
 import java.time.Clock;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.hito.annulment.batch.ImportBatches;
+import org.hito.annulment.batch.ImportItem;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.command.Target;
+import org.hito.form.FieldError;
+import org.hito.organisation.contact.Consent;
+import org.hito.organisation.contact.ConsentWay;
+import org.hito.organisation.contact.ContactPurpose;
+import org.hito.organisation.mistake.ImportedOrganisations;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.RegisterBatch;
+import org.hito.platform.BadInput;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
-import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.upload.ImportProgress;
 import org.hito.spreadsheet.upload.UploadStore;
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.StringUtils;
 
 /**
- * Registers all good lines of an uploaded file, or none. It manages its own transaction, because conflicts that it
- * finds are stored although the command fails.
+ * Imports all valid lines of an uploaded file with their enrolments, activity codes and contacts, or nothing. It manages
+ * its own transaction, because conflicts that it finds are stored although the command fails.
  */
 @CommandRoute(
         name = "confirm-import",
-        summary = "Import all valid rows of organisations; 409 if one was registered in the meantime",
+        summary = "Import all valid rows with their enrolments, codes and contacts; 409 if one was registered in the meantime",
         page = "/actors/imports/{id}/confirm",
         api = "POST /api/actor-imports/{id}/confirm",
         operation = "import_confirm",
@@ -37,39 +54,52 @@ import org.springframework.transaction.support.TransactionTemplate;
         transactional = false)
 public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.SentConfirmation, ActorImport> {
 
-    /** @param leaveOutSimilar whether to skip lines whose name is almost that of another organisation */
-    public record SentConfirmation(@Nullable Boolean leaveOutSimilar) {}
+    /**
+     * The last four fields state the consent of the file's people. Without them, no contact is recorded.
+     *
+     * @param leaveOutSimilar whether to skip lines whose name is almost that of another organisation
+     * @param doNotEnrol the lines whose organisations are imported but do not join the initiative
+     * @param purpose PARTICIPATION, SERVICES or NEWS
+     * @param obtained IN_WRITING, BY_MAIL or IN_PERSON
+     * @param consentedOn the date of the consent
+     * @param consented true confirms that each person read the consent text and agreed to it
+     */
+    public record SentConfirmation(
+            @Nullable Boolean leaveOutSimilar,
+            @Nullable List<Integer> doNotEnrol,
+            @Nullable String purpose,
+            @Nullable String obtained,
+            @Nullable String consentedOn,
+            @Nullable Boolean consented) {}
 
     private final ActorImports imports;
     private final Organisations organisations;
     private final UploadStore files;
     private final ImportProgress progress;
-    private final Clashes clashes;
     private final RegisterBatch register;
+    private final ImportedOrganisations imported;
+    private final ImportEnrolment enrolment;
+    private final ImportDetails details;
+    private final ImportBatches batches;
     private final ImportTable table;
     private final Trail trail;
+    private final CommunityCalendar calendar;
     private final Clock clock;
     private final TransactionTemplate transaction;
 
-    ConfirmImport(
-            ActorImports imports,
-            Organisations organisations,
-            UploadStore files,
-            ImportProgress progress,
-            Clashes clashes,
-            RegisterBatch register,
-            ImportTable table,
-            Trail trail,
-            Clock clock,
-            TransactionTemplate transaction) {
+    ConfirmImport(ActorImports imports, Organisations organisations, UploadStore files, ImportProgress progress, RegisterBatch register, ImportedOrganisations imported, ImportEnrolment enrolment, ImportDetails details, ImportBatches batches, ImportTable table, Trail trail, CommunityCalendar calendar, Clock clock, TransactionTemplate transaction) {
         this.imports = imports;
         this.organisations = organisations;
         this.files = files;
         this.progress = progress;
-        this.clashes = clashes;
         this.register = register;
+        this.imported = imported;
+        this.enrolment = enrolment;
+        this.details = details;
+        this.batches = batches;
         this.table = table;
         this.trail = trail;
+        this.calendar = calendar;
         this.clock = clock;
         this.transaction = transaction;
     }
@@ -80,48 +110,140 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
     }
 
     @Override
+    public SentConfirmation fromPage(Target target) {
+        return new SentConfirmation(
+                Boolean.parseBoolean(target.parameter("leaveOutSimilar")),
+                target.parameters().getOrDefault("doNotEnrol", List.of()).stream()
+                        .map(it -> it.matches("[0-9]{1,7}") ? Integer.parseInt(it) : 0)
+                        .toList(),
+                target.parameter("purpose"),
+                target.parameter("obtained"),
+                target.parameter("consentedOn"),
+                Boolean.parseBoolean(target.parameter("consented")));
+    }
+
+    @Override
     public ActorImport execute(ActorImport file, SentConfirmation input, InputCheck check) {
-        boolean withoutSimilar = Boolean.TRUE.equals(input.leaveOutSimilar());
+        Consent consent = consent(input, check);
+        check.validate();
         try (ImportProgress.Task running = progress.begin(file.fileName())) {
             running.expect(file.good());
-            if (!Boolean.TRUE.equals(transaction.execute(status -> imported(file, withoutSimilar, running)))) {
+            if (!Boolean.TRUE.equals(transaction.execute(status -> confirm(file.id(), input, consent, running)))) {
                 throw StateMoved.slip("problem.actor-import-moved");
             }
         }
         return imports.get(file.id());
     }
 
+    private @Nullable Consent consent(SentConfirmation input, InputCheck check) {
+        Map<String, Boolean> stated = new TreeMap<>(Map.of(
+                "purpose", StringUtils.hasText(input.purpose()),
+                "obtained", StringUtils.hasText(input.obtained()),
+                "consentedOn", StringUtils.hasText(input.consentedOn()),
+                "consented", Boolean.TRUE.equals(input.consented())));
+        if (stated.containsValue(false)) {
+            stated.entrySet().stream()
+                    .filter(it -> !it.getValue() && stated.containsValue(true))
+                    .forEach(it -> check.add(new FieldError(it.getKey(), "required", Map.of("kind", "consent"))));
+            return null;
+        }
+        LocalDate day = check.anyDay("consentedOn", input.consentedOn());
+        if (calendar.ahead(day)) {
+            check.add(new FieldError("consentedOn", "max", Map.of("kind", "consent")));
+        }
+        return new Consent(
+                check.choice("purpose", input.purpose(), ContactPurpose.values()),
+                check.choice("obtained", input.obtained(), ConsentWay.values()),
+                day);
+    }
+
     /** Returns false, and marks the lines, if some of them have been registered since the preview. */
-    private boolean imported(ActorImport seen, boolean withoutSimilar, ImportProgress.Task running) {
+    private boolean confirm(UUID id, SentConfirmation input, @Nullable Consent consent, ImportProgress.Task running) {
         register.lock();
-        table.lock(seen.id());
-        ActorImport now = imports.get(seen.id());
-        ActorImports.mustBeOpen(now);
-        List<ImportLine> good = table.lines(seen.id(), ImportTable.Which.GOOD, 0, Sheet.MAX_LINES);
-        List<ImportLine> taken =
-                clashes.found(good).stream().filter(it -> !it.good()).toList();
-        if (!taken.isEmpty()) {
-            table.spoil(seen.id(), taken);
+        table.lock(id);
+        ActorImport file = imports.get(id);
+        ActorImports.mustBeOpen(file);
+        if (markConflicts(id)) {
             return false;
         }
-        List<Organisation> made = good.stream()
-                .filter(it -> !withoutSimilar || it.similar() == null)
-                .map(it -> Objects.requireNonNull(it.facts()).organisation(UUID.randomUUID()))
-                .toList();
-        if (made.isEmpty()) {
+        boolean withoutSimilar = Boolean.TRUE.equals(input.leaveOutSimilar());
+        Map<Integer, ImportEnrolment.Candidate> joining = joining(file, input);
+        UUID batch = batches.open(ImportRecords.KIND, null, file.fileName()).id();
+        Consumer<List<ImportItem>> items = some -> batches.add(batch, some);
+        table.inBatches(id, ImportTable.Which.GOOD, lines -> {
+            List<Organisation> made = new ArrayList<>();
+            for (ImportLine line : lines) {
+                if (withoutSimilar && line.similar() != null) {
+                    joining.remove(line.number());
+                } else {
+                    made.add(organisation(id, line, joining.get(line.number())));
+                }
+            }
+            register.add(made, id);
+            items.accept(made.stream().map(imported::created).toList());
+            running.advance(lines.size());
+        });
+        if (file.enrolment() != null) {
+            items.accept(enrolment.apply(file.enrolment().initiative(), List.copyOf(joining.values())));
+        }
+        details.setCodes(file, items);
+        if (consent != null) {
+            items.accept(details.recordContacts(file, consent));
+        }
+        if (batches.counts(batch).isEmpty()) {
             throw StateMoved.slip("problem.actor-import-nothing");
         }
-        running.inBatches(made, some -> register.add(some, seen.id()));
-        table.confirmed(seen.id(), made.size(), clock.instant());
-        if (now.bad() == 0) {
-            files.delete(now.file());
+        finish(file, batch, file.good() - (withoutSimilar ? file.similar() : 0));
+        return true;
+    }
+
+    private boolean markConflicts(UUID id) {
+        AtomicBoolean found = new AtomicBoolean();
+        table.inBatches(id, ImportTable.Which.GOOD, lines -> {
+            List<ImportLine> taken = new Clashes(register)
+                    .found(lines).stream().filter(it -> !it.good()).toList();
+            if (!taken.isEmpty()) {
+                table.spoil(id, taken);
+                found.set(true);
+            }
+        });
+        return found.get();
+    }
+
+    /** The organisations that join the initiative, by line. */
+    private Map<Integer, ImportEnrolment.Candidate> joining(ActorImport file, SentConfirmation input) {
+        if (file.enrolment() != null) {
+            enrolment.authorised(file.enrolment().initiative());
+        }
+        Map<Integer, ImportEnrolment.Candidate> joining = new TreeMap<>();
+        enrolment.candidates(file).forEach(it -> joining.put(it.line(), it));
+        for (Integer line : new HashSet<>(Objects.requireNonNullElse(input.doNotEnrol(), List.<Integer>of()))) {
+            if (line == null || joining.remove(line) == null) {
+                throw new BadInput("problem.list-enrolment-line", String.valueOf(line));
+            }
+        }
+        joining.values().removeIf(it -> !it.joins());
+        return joining;
+    }
+
+    private static Organisation organisation(UUID id, ImportLine line, ImportEnrolment.@Nullable Candidate joining) {
+        return joining == null
+                ? Objects.requireNonNull(line.facts()).organisation(ActorImport.newOrganisation(id, line.number()))
+                : joining.completed();
+    }
+
+    private void finish(ActorImport file, UUID batch, int registered) {
+        table.confirmed(file.id(), registered, clock.instant());
+        table.batch(file.id(), batch);
+        details.forget(file);
+        if (file.bad() == 0) {
+            files.delete(file.file());
         }
         trail.record(TrailEntry.of(AuditStream.SYSTEM, "actor.organisations-imported")
-                .with("import", seen.id().toString())
-                .with("file", seen.fileName())
-                .with("sha256", seen.sha256())
-                .with("count", made.size())
-                .with("leftOut", now.lines() - now.unchanged() - made.size()));
-        return true;
+                .with("import", file.id().toString())
+                .with("file", file.fileName())
+                .with("sha256", file.sha256())
+                .with("count", registered)
+                .with("leftOut", file.lines() - file.unchanged() - registered));
     }
 }

@@ -8,14 +8,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Predicate;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
+import org.hito.annulment.batch.ImportBatches;
+import org.hito.annulment.batch.ImportItem;
+import org.hito.organisation.mistake.ImportedOrganisations;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.RegisterBatch;
 import org.hito.platform.PageOf;
 import org.hito.platform.StateMoved;
 import org.hito.platform.TaxId;
-import org.hito.spreadsheet.table.Sheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -31,12 +33,16 @@ public class FileCorrections {
     private final ImportTable table;
     private final RegisterBatch register;
     private final RegisterExport export;
+    private final ImportedOrganisations imported;
+    private final ImportBatches batches;
 
-    FileCorrections(ActorImports imports, ImportTable table, RegisterBatch register, RegisterExport export) {
+    FileCorrections(ActorImports imports, ImportTable table, RegisterBatch register, RegisterExport export, ImportedOrganisations imported, ImportBatches batches) {
         this.imports = imports;
         this.table = table;
         this.register = register;
         this.export = export;
+        this.imported = imported;
+        this.batches = batches;
     }
 
     /**
@@ -82,27 +88,40 @@ public class FileCorrections {
                 : taken.stream()
                         .filter(Objects::nonNull)
                         .collect(Collectors.toMap(Taken::line, it -> it, (one, other) -> one));
-        List<ImportLine> lines = table.lines(id, ImportTable.Which.CORRECTING, 0, Sheet.MAX_LINES).stream()
-                .filter(it -> taken == null || asked.containsKey(it.number()))
-                .toList();
-        if (lines.isEmpty()) {
+        UUID batch = batches.open(ImportRecords.KIND, null, imports.get(id).fileName())
+                .id();
+        AtomicBoolean found = new AtomicBoolean();
+        table.inBatches(id, ImportTable.Which.CORRECTING, some -> {
+            List<ImportLine> lines = some.stream()
+                    .filter(it -> taken == null || asked.containsKey(it.number()))
+                    .toList();
+            batches.add(batch, correct(lines, asked));
+            table.corrected(id, lines.stream().map(ImportLine::number).toList());
+            found.compareAndSet(false, !lines.isEmpty());
+        });
+        if (!found.get()) {
             throw StateMoved.slip("problem.actor-import-no-correction");
         }
-        Map<UUID, Organisation> registered = registered(lines);
-        for (ImportLine line : lines) {
-            Organisation before = registered.get(correction(line).organisation());
-            if (before != null) {
-                Taken of = asked.get(line.number());
-                Predicate<Column> columns = of == null ? column -> true : of::holds;
-                correct(before, correction(line).of(before, columns));
-            }
-        }
-        table.corrected(id, lines.stream().map(ImportLine::number).toList());
+        table.batch(id, batch);
         return imports.get(id);
     }
 
+    private List<ImportItem> correct(List<ImportLine> lines, Map<Integer, Taken> asked) {
+        Map<UUID, Organisation> registered = registered(lines);
+        List<ImportItem> items = new ArrayList<>();
+        for (ImportLine line : lines) {
+            Organisation before = registered.get(correction(line).organisation());
+            Taken of = asked.get(line.number());
+            Organisation after = before == null ? null : correction(line).of(before, it -> of == null || of.holds(it));
+            if (before != null && after != null && !after.equals(before)) {
+                items.add(correct(before, after));
+            }
+        }
+        return items;
+    }
+
     /** A tax id that somebody else got meanwhile stops everything. */
-    private void correct(Organisation before, Organisation after) {
+    private ImportItem correct(Organisation before, Organisation after) {
         TaxId taxId = after.taxId();
         if (taxId != null && !taxId.equals(before.taxId())) {
             Organisation other = register.numbered(List.of(taxId.digits())).get(taxId.digits());
@@ -110,7 +129,7 @@ public class FileCorrections {
                 throw StateMoved.slip("problem.actor-import-tax-id-taken", taxId.toString(), other.name());
             }
         }
-        register.correct(before, after);
+        return imported.correct(before, after);
     }
 
     private Corrected shown(ImportLine line, Organisation before) {

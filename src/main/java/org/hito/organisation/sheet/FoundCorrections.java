@@ -1,7 +1,6 @@
 package org.hito.organisation.sheet;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,9 +30,10 @@ class FoundCorrections {
      * @param same lines whose organisation has their tax id and says the same in everything
      * @param lines what others correct, by number
      */
-    record Found(Set<Integer> same, Map<Integer, Correction> lines) {}
+    record Found(Map<Integer, UUID> same, Map<Integer, Correction> lines) {}
 
-    Found in(List<ImportLine> lines, boolean kindTold) {
+    /** @param seen the organisations of earlier lines; those of these lines are added */
+    Found in(List<ImportLine> lines, boolean kindTold, Set<UUID> seen) {
         List<ImportLine> good = lines.stream().filter(ImportLine::good).toList();
         Map<String, Organisation> numbered = register.numbered(good.stream()
                 .map(FoundCorrections::taxId)
@@ -42,8 +42,7 @@ class FoundCorrections {
         Map<String, Organisation> named = new HashMap<>();
         register.named(good.stream().map(FoundCorrections::name).toList())
                 .forEach(it -> named.putIfAbsent(PlainName.of(it.name()), it));
-        Found found = new Found(new HashSet<>(), new HashMap<>());
-        Set<UUID> seen = new HashSet<>();
+        Found found = new Found(new HashMap<>(), new HashMap<>());
         for (ImportLine line : good) {
             Organisation byNumber = numbered.get(taxId(line));
             Organisation byName = named.get(name(line));
@@ -55,7 +54,7 @@ class FoundCorrections {
             if (!correction.of(before, column -> true).equals(before)) {
                 found.lines().put(line.number(), correction);
             } else if (byNumber != null) {
-                found.same().add(line.number());
+                found.same().put(line.number(), before.id());
             }
         }
         return found;

@@ -4,13 +4,17 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.hito.form.FieldError;
 import org.hito.organisation.register.RegisterActorForm;
 import org.hito.platform.Rows;
+import org.hito.spreadsheet.mapping.MappingSummary;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -23,6 +27,8 @@ import tools.jackson.databind.node.ObjectNode;
 class ImportTable {
 
     private static final TypeReference<List<FieldError>> ERRORS = new TypeReference<>() {};
+    static final int BATCH = 1_000;
+
     private static final String WORKED_OUT = "digitWorkedOut";
     private static final Rows<ActorImport> IMPORT = Rows.of(ActorImport.class);
 
@@ -85,6 +91,24 @@ class ImportTable {
                 .update();
     }
 
+    /** What is known only when all rows have been read. */
+    void summarise(UUID id, MappingSummary summary, int unchanged) {
+        jdbc.sql("UPDATE actor_import SET summary = CAST(? AS jsonb), unchanged = ? WHERE id = ?")
+                .params(json.writeValueAsString(summary), unchanged, id)
+                .update();
+    }
+
+    void enrolment(UUID id, @Nullable EnrolmentChoice choice) {
+        jdbc.sql("UPDATE actor_import SET enrolment = CAST(? AS jsonb) WHERE id = ?")
+                .param(choice == null ? null : json.writeValueAsString(choice))
+                .param(id)
+                .update();
+    }
+
+    void batch(UUID id, UUID batch) {
+        jdbc.sql("UPDATE actor_import SET batch = ? WHERE id = ?").params(batch, id).update();
+    }
+
     void add(UUID id, List<ImportLine> lines) {
         jdbc.sql(
                         """
@@ -113,6 +137,14 @@ class ImportTable {
                 .param("lines", wrong.stream().map(ImportLine::number).toArray(Integer[]::new))
                 .update();
         add(id, wrong);
+        for (String table : List.of("actor_import_organisation", "actor_import_contact")) {
+            jdbc.sql("DELETE FROM " + table + " WHERE import = ? AND organisation = ANY (?)")
+                    .param(id)
+                    .param(wrong.stream()
+                            .map(it -> ActorImport.newOrganisation(id, it.number()))
+                            .toArray(UUID[]::new))
+                    .update();
+        }
     }
 
     /** The register says now what these lines say. */
@@ -166,10 +198,24 @@ class ImportTable {
     }
 
     List<ImportLine> lines(UUID id, Which which, int after, int limit) {
+        return lines(id, which, after, limit, new HashMap<>());
+    }
+
+    /** Reads the lines a batch at a time. Equal errors share their objects. */
+    void inBatches(UUID id, Which which, Consumer<List<ImportLine>> work) {
+        Map<String, List<FieldError>> parsed = new HashMap<>();
+        List<ImportLine> batch = lines(id, which, 0, BATCH, parsed);
+        while (!batch.isEmpty()) {
+            work.accept(batch);
+            batch = lines(id, which, batch.get(batch.size() - 1).number(), BATCH, parsed);
+        }
+    }
+
+    private List<ImportLine> lines(UUID id, Which which, int after, int limit, Map<String, List<FieldError>> parsed) {
         return jdbc.sql("SELECT * FROM actor_import_line WHERE import = ? AND line > ? AND " + which.condition
                         + " ORDER BY line LIMIT ?")
                 .params(id, after, limit)
-                .query((row, n) -> line(row))
+                .query((row, n) -> line(row, parsed))
                 .list();
     }
 
@@ -179,7 +225,7 @@ class ImportTable {
         return (line.digitWorkedOut() ? facts.put(WORKED_OUT, true) : facts).toString();
     }
 
-    private ImportLine line(ResultSet row) throws SQLException {
+    private ImportLine line(ResultSet row, Map<String, List<FieldError>> parsed) throws SQLException {
         String stored = row.getString("facts");
         ObjectNode facts = stored == null ? null : (ObjectNode) json.readTree(stored);
         boolean workedOut = facts != null && facts.remove(WORKED_OUT) != null;
@@ -189,7 +235,7 @@ class ImportTable {
                 row.getInt("line"),
                 row.getString("name"),
                 facts == null ? null : json.treeToValue(facts, RegisterActorForm.class),
-                errors == null ? List.of() : json.readValue(errors, ERRORS),
+                errors == null ? List.of() : parsed.computeIfAbsent(errors, it -> json.readValue(it, ERRORS)),
                 row.getString("similar_to"),
                 correction == null ? null : json.readValue(correction, Correction.class),
                 workedOut);

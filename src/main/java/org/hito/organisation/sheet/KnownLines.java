@@ -1,9 +1,10 @@
 package org.hito.organisation.sheet;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.organisation.register.Organisation;
@@ -29,28 +30,30 @@ class KnownLines {
         this.words = words;
     }
 
-    /** Their row numbers. */
-    Set<Integer> of(Columns columns) {
-        Map<String, List<Sheet.Line>> byName = columns.lines().stream()
-                .collect(Collectors.groupingBy(it -> PlainName.of(columns.of(it, Column.NAME))));
-        return register.namedIncludingMerged(byName.keySet()).stream()
-                .flatMap(known -> byName.getOrDefault(PlainName.of(known.name()), List.of()).stream()
-                        .filter(line -> Stream.of(Column.values())
-                                .filter(columns::has)
-                                .allMatch(it -> agrees(line, columns, it, known))))
-                .map(Sheet.Line::number)
-                .collect(Collectors.toSet());
+    /** The organisation of each such row, by its number. */
+    Map<Integer, UUID> of(List<Sheet.Line> lines, Columns columns) {
+        Map<String, List<Sheet.Line>> byName =
+                lines.stream().collect(Collectors.groupingBy(it -> PlainName.of(columns.of(it, Column.NAME))));
+        Map<Integer, UUID> found = new HashMap<>();
+        for (Organisation known : register.namedIncludingMerged(byName.keySet())) {
+            byName.getOrDefault(PlainName.of(known.name()), List.of()).stream()
+                    .filter(line -> Stream.of(Column.values())
+                            .filter(columns::has)
+                            .allMatch(it -> agrees(line, columns, it, known)))
+                    .forEach(line -> found.putIfAbsent(line.number(), known.id()));
+        }
+        return found;
     }
 
     /** An empty cell agrees with anything, except that a namesake without the registered tax id may be another organisation. */
     private boolean agrees(Sheet.Line line, Columns columns, Column column, Organisation known) {
-        String cell = columns.of(line, column);
+        String cell = column == Column.TAX_ID ? columns.taxIds().of(line) : columns.of(line, column);
         if (cell.isEmpty()) {
             return column != Column.TAX_ID || known.taxId() == null;
         }
         return switch (column) {
             case NAME, CHECK_DIGIT -> true;
-            case TAX_ID -> sameTaxId(cell + columns.of(line, Column.CHECK_DIGIT), known.taxId());
+            case TAX_ID -> sameTaxId(cell, known.taxId());
             case KIND -> known.kind() != null && known.kind().name().equals(words.kind(cell));
             case SIZE -> known.size() != null && known.size().name().equals(words.size(cell));
             case CHAIN_LINKS -> sameLinks(words.links(cell), columns.mapped().heading(column.name()), known);

@@ -1,13 +1,11 @@
 package org.hito.organisation.sheet;
 
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.form.FieldError;
@@ -33,7 +31,6 @@ final class LineCheck {
     /** One more than there are is enough to refuse them. */
     private static final int MOST_LINKS = ChainLink.values().length + 1;
 
-    private static final Pattern EXPONENT = Pattern.compile("[1-9][.,][0-9]{1,15}[eE][+]?0?[5-9]");
     private static final List<String> OF_FIRMS = List.of("size", "chainLinks", "anchor");
 
     private final FormSchema schema;
@@ -127,7 +124,7 @@ final class LineCheck {
 
     /** As the form writes it, if it is one in any way of writing. */
     private String taxId(Sheet.Line line) {
-        String written = written(line);
+        String written = columns.taxIds().of(line);
         return TaxId.read(written)
                 .map(it -> it.taxId().digits() + "-" + it.checkDigit())
                 .orElse(written);
@@ -135,31 +132,12 @@ final class LineCheck {
 
     /** The file has the number and nothing behind it. */
     private boolean digitWorkedOut(Sheet.Line line) {
-        String written = written(line);
+        String written = columns.taxIds().of(line);
         String digits =
                 written.replaceFirst("[.,]0$", "").replaceAll("[^0-9]", "").replaceFirst("^0+", "");
         return TaxId.read(written)
                 .filter(it -> it.taxId().digits().equals(digits))
                 .isPresent();
-    }
-
-    /** With the check digit of a column of its own. */
-    private String written(Sheet.Line line) {
-        String number = withoutExponent(columns.of(line, Column.TAX_ID));
-        String digit = columns.of(line, Column.CHECK_DIGIT).replaceFirst("[.,]0$", "");
-        boolean apart = !number.isEmpty() && !digit.isEmpty() && !number.matches(".*\\p{Pd}\\s*[0-9]\\s*");
-        return apart ? number.replaceFirst("[.,]0$", "") + "-" + digit : number;
-    }
-
-    /** A narrow column is saved as 9.02E+08. Such a number is a tax id only if none of its digits was rounded away. */
-    private static String withoutExponent(String number) {
-        if (!EXPONENT.matcher(number).matches()) {
-            return number;
-        }
-        BigDecimal value = new BigDecimal(number.replace(',', '.'));
-        return value.scale() < 0 || value.stripTrailingZeros().scale() > 0
-                ? number
-                : value.toBigInteger().toString();
     }
 
     private Optional<Boolean> answer(Sheet.Line line, Column column, String field, List<FieldError> errors) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Connects the register of organisations to the common import flow. */
+/** Connects the register of organisations to the common import flow. The scope is an initiative that they join. */
 @Component
 public class OrganisationImporter implements Importer {
 
@@ -25,28 +25,31 @@ public class OrganisationImporter implements Importer {
     private final ReadActorFile reading;
     private final Organisations organisations;
     private final MessageSource texts;
+    private final ImportEnrolment enrolment;
 
     OrganisationImporter(
             Imports flow,
             OrganisationSchema schema,
             ReadActorFile reading,
             Organisations organisations,
-            MessageSource texts) {
+            MessageSource texts, ImportEnrolment enrolment) {
         this.flow = flow;
         this.schema = schema;
         this.reading = reading;
         this.organisations = organisations;
         this.texts = texts;
+        this.enrolment = enrolment;
     }
 
     /**
      * Uploads and previews a file in one step, for callers who cannot be asked about its columns.
      *
      * @param kind of all rows, if no column has it
+     * @param initiative the one that the organisations will join, or null
      */
-    public ActorImport read(UploadedFile file, Answers answers, @Nullable ActorKind kind) {
+    public ActorImport read(UploadedFile file, Answers answers, @Nullable ActorKind kind, @Nullable UUID initiative) {
         return flow.store(
-                this, null, List.of(file), answers.with(OrganisationSchema.KIND, kind), (upload, progress) -> {
+                this, initiative, List.of(file), answers.with(OrganisationSchema.KIND, kind), (upload, progress) -> {
                     upload.mapping().requireValid(texts);
                     return reading.read(upload, progress);
                 });
@@ -65,12 +68,15 @@ public class OrganisationImporter implements Importer {
     @Override
     public ImportSchema authorisedSchema(@Nullable UUID scope) {
         organisations.mustBeKept();
+        if (scope != null) {
+            enrolment.authorised(scope);
+        }
         return schema;
     }
 
     @Override
     public String uploadPath(@Nullable UUID scope) {
-        return "/actors/imports";
+        return "/actors/imports" + (scope == null ? "" : "?initiative=" + scope);
     }
 
     @Override

@@ -1,12 +1,13 @@
 package org.hito.organisation.sheet;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.hito.organisation.register.ActorKind;
 import org.hito.spreadsheet.mapping.Answers;
-import org.hito.spreadsheet.mapping.ImportField;
+import org.hito.spreadsheet.mapping.ColumnChoice;
 import org.hito.spreadsheet.mapping.ImportSchema;
 import org.hito.spreadsheet.mapping.ImportTarget;
 import org.hito.spreadsheet.mapping.MappedSheet;
@@ -24,25 +25,16 @@ class OrganisationSchema implements ImportSchema {
     static final String KIND = "kind";
 
     private final SheetWords words;
-    private final ImportTarget target;
+    private final OrganisationColumns columns;
 
-    OrganisationSchema(SheetWords words) {
+    OrganisationSchema(SheetWords words, OrganisationColumns columns) {
         this.words = words;
-        target = new ImportTarget(
-                "organisations",
-                Message.of("actor.register.title"),
-                Stream.of(Column.values()).map(OrganisationSchema::field).toList(),
-                words.columns().map(Column::name));
-    }
-
-    private static ImportField field(Column column) {
-        ImportField field = ImportField.of(column, ImportField.Type.TEXT);
-        return column == Column.NAME ? field.asRequired() : field;
+        this.columns = columns;
     }
 
     @Override
     public List<ImportTarget> targets() {
-        return List.of(target);
+        return List.of(columns.target());
     }
 
     @Override
@@ -65,21 +57,28 @@ class OrganisationSchema implements ImportSchema {
 
     @Override
     public List<@Nullable String> proposeColumns(ImportTarget target, Sheet sheet, Answers answers) {
-        return words.recognise(target, sheet);
+        return columns.propose(target, sheet);
+    }
+
+    @Override
+    public List<ColumnChoice> columnChoices(ImportTarget target, Sheet sheet, List<@Nullable String> proposed) {
+        return columns.choices(target, sheet);
     }
 
     @Override
     public List<Question> questions(MappedSheet sheet) {
-        if (sheet.has(Column.KIND.name())) {
-            return List.of();
+        List<Question> questions = new ArrayList<>(columns.taxIds(sheet).questions());
+        if (!sheet.has(Column.KIND.name())) {
+            List<Question.Option> kinds =
+                    Stream.of(ActorKind.values()).map(Question.Option::of).toList();
+            questions.add(Question.of(KIND, Message.of("actor.import.columns.kind"), kinds, sheet.answers()));
         }
-        List<Question.Option> kinds =
-                Stream.of(ActorKind.values()).map(Question.Option::of).toList();
-        return List.of(Question.of(KIND, Message.of("actor.import.columns.kind"), kinds, sheet.answers()));
+        new ActivityCells(sheet).question().ifPresent(questions::add);
+        return questions;
     }
 
     @Override
     public Set<String> rememberedQuestions() {
-        return Set.of(KIND);
+        return Set.of(KIND, TaxIdCells.OWNER);
     }
 }

@@ -343,11 +343,11 @@ class ActorImportTest {
         assertThat(bring(400, "director", "a.csv", "NIT;Tipo\n1;FIRM".getBytes(StandardCharsets.UTF_8)))
                 .contains("Nombre");
         assertThat(bring(
-                        400,
+                        201,
                         "director",
                         "a.csv",
                         "Nombre;Tipo;Razón social\nUna;FIRM;Otra\n".getBytes(StandardCharsets.UTF_8)))
-                .contains("Nombre (A), Razón social (C)");
+                .contains("COLUMN_ASSUMED", "Nombre (A), Razón social (C)");
         bring(400, "director", "a.csv", new byte[0]);
         bring(415, "director", "a.xls", new byte[] {1});
         bring(415, "director", "a.xlsx", new byte[] {1, 2, 3});
@@ -449,14 +449,14 @@ class ActorImportTest {
 
     @Test
     void a_preview_of_an_earlier_version_still_names_its_columns() {
-        byte[] file = "Listado\nRazón social;Tipo;CIIU\nAlfar;Empresa;1\n".getBytes(StandardCharsets.UTF_8);
+        byte[] file = "Listado\nRazón social;Tipo;Fax\nAlfar;Empresa;1\n".getBytes(StandardCharsets.UTF_8);
         String id = JsonPath.read(bring("director", "a.csv", file), "$.id");
         jdbc.sql("UPDATE actor_import SET summary = NULL WHERE id = ?")
                 .param(UUID.fromString(id))
                 .update();
 
         assertThat(Answer.of(mvc, 200, get("/actors/imports/" + id).with(as.visitor("director"))))
-                .contains("Razón social", "«Listado»", "no se usan: CIIU");
+                .contains("Razón social", "«Listado»", "no se usan: Fax");
     }
 
     private static String good(int line, String mark) {

@@ -16,6 +16,7 @@ import org.hito.organisation.register.ActorKind;
 import org.hito.platform.BadInput;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.table.LeftOut;
@@ -41,6 +42,9 @@ class FilesAsSavedTest {
 
     @Autowired
     OrganisationSchema schema;
+
+    @Autowired
+    OrganisationColumns proposals;
 
     @Autowired
     DeployedForms forms;
@@ -210,7 +214,8 @@ class FilesAsSavedTest {
     }
 
     private ImportLine check(String text, ActorKind kind) {
-        Columns columns = Columns.of(map(text, kind).sheet());
+        MappedSheet mapped = map(text, kind).sheet();
+        Columns columns = Columns.of(mapped, proposals.taxIds(mapped));
         return new LineCheck(forms.latest("register-actor").schema(), columns, words, json)
                 .check(columns.lines().get(0));
     }

@@ -65,7 +65,7 @@ class OrganisationCasesTest {
         "hidden-row.xlsx, HIDDEN_ROW, Mieles Peñalisa",
         "footnotes-actors.csv, FOOTNOTE, Elaboró",
         "double-encoded-accents.csv, REPAIRED, Cañada",
-        "outlook-contacts-spanish.csv, UNUSED_COLUMN, Apellidos"
+        "outlook-contacts-spanish.csv, UNUSED_COLUMN, Segundo nombre"
     })
     void namesWhatItLeftOutOrRepaired(String file, String code, String words) throws IOException {
         JsonNode read = sample(201, file);
@@ -83,6 +83,7 @@ class OrganisationCasesTest {
         "double-encoded-accents.csv, Trapiche La Cañada",
         "line-break-in-name.xlsx, Cooperativa de Paneleros Garza Azul",
         "outlook-contacts-spanish.csv, Mieles Peñalisa",
+        "two-name-columns.csv, Mieles Peñalisa",
         "google-contacts.csv, Mieles Peñalisa"
     })
     void readsOnlyTheNamesOfOrganisations(String file, String names) throws IOException {
@@ -100,7 +101,7 @@ class OrganisationCasesTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"unclosed-quote-actors.csv|comilla|2", "two-name-columns.csv|Nombre (A)|Empresa (C)"})
+            value = {"unclosed-quote-actors.csv|comilla|2"})
     void aRejectionNamesItsCauseAndKeepsTheEarlierPreview(String file, String cause, String place) throws IOException {
         JsonNode earlier = sample(201, "hidden-row.xlsx");
 

@@ -11,6 +11,7 @@ import org.hito.organisation.enrolment.ApplyRegionChanges;
 import org.hito.organisation.enrolment.Enrolment;
 import org.hito.organisation.enrolment.EnrolmentStatus;
 import org.hito.organisation.enrolment.Enrolments;
+import org.hito.organisation.enrolment.ListEnrolment;
 import org.hito.organisation.enrolment.RegionChanges;
 import org.hito.organisation.enrolment.RegionSetting;
 import org.hito.organisation.enrolment.RequestEnrolment;
@@ -35,6 +36,7 @@ class EnrolmentPages {
     private final RegionChanges regionChanges;
     private final RegionSetting region;
     private final Lists lists;
+    private final ListEnrolment listEnrolment;
 
     EnrolmentPages(
             Enrolments enrolments,
@@ -44,7 +46,7 @@ class EnrolmentPages {
             Commands commands,
             RegionChanges regionChanges,
             RegionSetting region,
-            Lists lists) {
+            Lists lists, ListEnrolment listEnrolment) {
         this.enrolments = enrolments;
         this.views = views;
         this.access = access;
@@ -53,6 +55,7 @@ class EnrolmentPages {
         this.regionChanges = regionChanges;
         this.region = region;
         this.lists = lists;
+        this.listEnrolment = listEnrolment;
     }
 
     @GetMapping("/initiatives/{id}/enrolments")
@@ -64,6 +67,7 @@ class EnrolmentPages {
         Initiative visible = access.visible(initiative);
         InitiativeFrame shown = frames.of(visible);
         model.addAttribute("shown", shown);
+        model.addAttribute("imports", listEnrolment.permission(visible).isGranted());
         model.addAttribute("proposes", shown.endedOn() == null && commands.permits(RequestEnrolment.class, visible));
         model.addAttribute(
                 "regionChanges",

@@ -4,12 +4,14 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import java.net.URI;
 import java.util.List;
+import java.util.UUID;
 import org.hito.command.NotACommand;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.sheet.ActorImport;
 import org.hito.organisation.sheet.ActorImports;
 import org.hito.organisation.sheet.Column;
 import org.hito.organisation.sheet.FileCorrections;
+import org.hito.organisation.sheet.ImportDetails;
 import org.hito.organisation.sheet.OrganisationImporter;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
@@ -37,12 +39,14 @@ class ImportApi {
     private final ActorImports imports;
     private final FileCorrections corrections;
     private final ImportJson json;
+    private final ImportDetails details;
 
-    ImportApi(OrganisationImporter importer, ActorImports imports, FileCorrections corrections, ImportJson json) {
+    ImportApi(OrganisationImporter importer, ActorImports imports, FileCorrections corrections, ImportJson json, ImportDetails details) {
         this.importer = importer;
         this.imports = imports;
         this.corrections = corrections;
         this.json = json;
+        this.details = details;
     }
 
     @NotACommand(NotACommand.Reason.UPLOAD)
@@ -63,9 +67,13 @@ class ImportApi {
                     @RequestParam(required = false)
                     @Nullable
                     List<@Nullable Column> columns,
+            @Parameter(description = "An initiative that you direct, and that the organisations will join")
+                    @RequestParam(required = false)
+                    @Nullable
+                    UUID initiative,
             @ParameterObject ImportOptions options) {
         ActorImport read =
-                importer.read(UploadedFile.of(file), options.toAnswers().withColumns(columns), kind);
+                importer.read(UploadedFile.of(file), options.toAnswers().withColumns(columns), kind, initiative);
         return ResponseEntity.created(URI.create("/api/actor-imports/" + read.id()))
                 .body(json.view(read));
     }
@@ -102,6 +110,15 @@ class ImportApi {
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
         return corrections.of(find(id), after, PageLimit.of(limit));
+    }
+
+    @GetMapping("/{id}/replaced-codes")
+    @Operation(summary = "List the stored activity codes that confirming the import will replace")
+    PageOf<ImportDetails.ReplacedCodes> replacedCodes(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        return details.replacedCodes(find(id), after, PageLimit.of(limit));
     }
 
     private ActorImport find(String id) {

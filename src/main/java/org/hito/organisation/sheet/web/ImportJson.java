@@ -1,5 +1,6 @@
 package org.hito.organisation.sheet.web;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
@@ -11,9 +12,14 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.command.ApiView;
 import org.hito.form.FieldError;
+import org.hito.organisation.enrolment.Eligibility;
+import org.hito.organisation.enrolment.EnrolmentStatus;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.sheet.ActorImport;
 import org.hito.organisation.sheet.ActorImports;
+import org.hito.organisation.sheet.EnrolmentChoice;
+import org.hito.organisation.sheet.ImportDetails;
+import org.hito.organisation.sheet.ImportEnrolment;
 import org.hito.organisation.sheet.ImportLine;
 import org.hito.organisation.sheet.SkippedPart;
 import org.hito.organisation.sheet.TakenColumn;
@@ -21,6 +27,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.spreadsheet.mapping.ImportWarning;
+import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.ProblemGroup;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
@@ -45,6 +52,13 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
      * @param problems lines that are wrong, in the order of the file; the first 200, {@code next} is the key of the others
      * @param problemGroups each error once, with its count and rows; only on the first page
      * @param warnings every assumption, and everything in the file that was not used
+     * @param enrolment the initiative that the organisations join, or null
+     * @param verdicts what the eligibility rules say of each organisation, until the import is confirmed
+     * @param activityCodes the organisations to which the file gives codes, until the import is confirmed
+     * @param replacedCodes the first 200 stored codes that will be replaced; {@code /replaced-codes} lists all
+     * @param contacts the people who become contacts if the confirmation states their consent
+     * @param contactsOutside the people who do not, because their organisation is in none of your initiatives
+     * @param batch annuls the latest confirmation or correction at {@code /api/records/import/<id>/annul}
      */
     record Read(
             UUID id,
@@ -67,7 +81,24 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
             List<Line> problems,
             @Nullable String next,
             List<ProblemGroup> problemGroups,
-            List<ImportWarning> warnings) {}
+            List<ImportWarning> warnings,
+            @Nullable EnrolmentChoice enrolment,
+            List<Verdict> verdicts,
+            int activityCodes,
+            List<ImportDetails.ReplacedCodes> replacedCodes,
+            List<ImportDetails.ContactRow> contacts,
+            int contactsOutside,
+            @JsonProperty("import") @Nullable UUID batch) {}
+
+    /**
+     * @param standing the status that it will have in the initiative
+     * @param settled whether it has that status already, by an admission or a decision that the import does not change
+     */
+    @Schema(name = "ImportVerdict")
+    public record Verdict(int line, String name, EnrolmentStatus standing, List<Reason> reasons, boolean settled) {}
+
+    @Schema(name = "ImportVerdictReason")
+    public record Reason(String code, String text) {}
 
     /** @param line as a spreadsheet counts, the header is 1 */
     record Line(int line, @Nullable String name, List<Error> errors, @Nullable String similar) {}
@@ -84,11 +115,15 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
     private final MessageSource messages;
     private final CommunityCalendar calendar;
     private final ActorImports imports;
+    private final ImportEnrolment enrolment;
+    private final ImportDetails details;
 
-    ImportJson(MessageSource messages, CommunityCalendar calendar, ActorImports imports) {
+    ImportJson(MessageSource messages, CommunityCalendar calendar, ActorImports imports, ImportEnrolment enrolment, ImportDetails details) {
         this.messages = messages;
         this.calendar = calendar;
         this.imports = imports;
+        this.enrolment = enrolment;
+        this.details = details;
     }
 
     @Override
@@ -98,6 +133,8 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
 
     Read of(ActorImport it, @Nullable String after, int limit) {
         PageOf<ImportLine> wrong = imports.wrong(it, after, limit);
+        List<ImportEnrolment.Candidate> candidates = enrolment.candidates(it);
+        ImportDetails.Summary summary = details.summary(it, candidates);
         return new Read(
                 it.id(),
                 it.fileName(),
@@ -121,7 +158,28 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
                 wrong.map(line -> line(it, line)).items(),
                 wrong.next(),
                 after == null ? problemGroups(it) : List.of(),
-                it.understood().warnings(messages));
+                it.understood().warnings(messages),
+                it.enrolment(),
+                verdicts(candidates),
+                summary.codes(),
+                details.replacedCodes(it, null, PageLimit.MAX).items(),
+                summary.contacts(),
+                summary.contactsOutside(),
+                it.batch());
+    }
+
+    List<Verdict> verdicts(List<ImportEnrolment.Candidate> candidates) {
+        return candidates.stream()
+                .map(it -> new Verdict(
+                        it.line(),
+                        it.completed().name(),
+                        it.verdict().standing(),
+                        it.verdict().reasons().stream()
+                                .map(code -> new Reason(
+                                        code, Message.of(Eligibility.messageKey(code)).in(messages)))
+                                .toList(),
+                        it.verdict().settled()))
+                .toList();
     }
 
     /** A conflict names its other row or organisation. Many conflicts of a kind share a general message instead. */

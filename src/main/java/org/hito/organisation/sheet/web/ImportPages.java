@@ -4,10 +4,15 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.UUID;
 import org.hito.command.NotACommand;
+import org.hito.organisation.contact.ConsentWay;
+import org.hito.organisation.contact.ContactPurpose;
+import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.sheet.ActorImport;
 import org.hito.organisation.sheet.ActorImports;
 import org.hito.organisation.sheet.FileCorrections;
+import org.hito.organisation.sheet.ImportDetails;
+import org.hito.organisation.sheet.ImportEnrolment;
 import org.hito.organisation.sheet.OrganisationImporter;
 import org.hito.platform.Ids;
 import org.hito.platform.PageLimit;
@@ -39,6 +44,8 @@ class ImportPages {
     private final ImportJson json;
     private final OrganisationImporter importer;
     private final UploadForm form;
+    private final ImportEnrolment enrolment;
+    private final ImportDetails details;
 
     ImportPages(
             ActorImports imports,
@@ -46,19 +53,24 @@ class ImportPages {
             Organisations organisations,
             ImportJson json,
             OrganisationImporter importer,
-            UploadForm form) {
+            UploadForm form, ImportEnrolment enrolment, ImportDetails details) {
         this.imports = imports;
         this.corrections = corrections;
         this.organisations = organisations;
         this.json = json;
         this.importer = importer;
         this.form = form;
+        this.enrolment = enrolment;
+        this.details = details;
     }
 
     @TodayOnly
     @GetMapping
-    String bring(Model model) {
+    String bring(@RequestParam(required = false) @Nullable String initiative, Model model) {
         organisations.mustBeKept();
+        UUID scope = scope(initiative);
+        model.addAttribute("joined", scope == null ? null : enrolment.authorised(scope));
+        model.addAttribute("uploadPath", importer.uploadPath(scope));
         model.addAttribute("last", imports.last().orElse(null));
         return "actor/import-new";
     }
@@ -67,9 +79,11 @@ class ImportPages {
     @PostMapping
     String read(
             @RequestParam(required = false) @Nullable List<MultipartFile> file,
+            @RequestParam(required = false) @Nullable String initiative,
             Model model,
             HttpServletResponse response) {
-        return form.submit(importer, null, () -> UploadedFile.of(file), model, response, () -> bring(model));
+        return form.submit(
+                importer, scope(initiative), () -> UploadedFile.of(file), model, response, () -> bring(initiative, model));
     }
 
     /** The former address of the page where columns are assigned. */
@@ -82,15 +96,32 @@ class ImportPages {
 
     @TodayOnly
     @GetMapping("/{id}")
-    String preview(@PathVariable String id, Model model) {
+    String preview(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String correctionsAfter,
+            @RequestParam(required = false) @Nullable String codesAfter,
+            Model model) {
         ActorImport read = imports.get(of(id));
         model.addAttribute("read", read);
         model.addAttribute("problems", json.problemGroups(read));
-        model.addAttribute(
-                "corrections", corrections.of(read, null, PageLimit.DEFAULT).items());
+        model.addAttribute("differences", corrections.of(read, correctionsAfter, PageLimit.DEFAULT));
+        List<ImportEnrolment.Candidate> candidates = enrolment.candidates(read);
+        model.addAttribute("initiatives", enrolment.initiatives());
+        model.addAttribute("chainLinks", ChainLink.values());
+        model.addAttribute("verdicts", json.verdicts(candidates));
+        model.addAttribute("joining", candidates.stream().filter(ImportEnrolment.Candidate::joins).count());
+        model.addAttribute("details", details.summary(read, candidates));
+        model.addAttribute("replacedCodes", details.replacedCodes(read, codesAfter, PageLimit.MAX));
+        model.addAttribute("consentText", details.consentText());
+        model.addAttribute("purposes", ContactPurpose.values());
+        model.addAttribute("consentWays", ConsentWay.values());
         model.addAttribute("sample", imports.sample(read, SAMPLE));
         model.addAttribute("similar", imports.similar(read, null, SIMILAR).items());
         return "actor/import";
+    }
+
+    private static @Nullable UUID scope(@Nullable String initiative) {
+        return initiative == null ? null : Ids.ofInitiative(initiative);
     }
 
     private static UUID of(String id) {

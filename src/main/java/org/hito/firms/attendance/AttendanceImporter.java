@@ -1,0 +1,107 @@
+package org.hito.firms.attendance;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.annulment.batch.ImportKind;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.firms.encounter.Encounter;
+import org.hito.firms.encounter.EncounterStatus;
+import org.hito.firms.encounter.Encounters;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ImportSchema;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.hito.spreadsheet.upload.Importer;
+import org.hito.spreadsheet.upload.Imports;
+import org.hito.spreadsheet.upload.Upload;
+import org.hito.spreadsheet.upload.UploadedFile;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
+
+/** Connects attendance lists to the common import flow. The scope is the event, and the stored upload is the preview. */
+@Component
+public class AttendanceImporter implements Importer, SubjectLoader<Upload> {
+
+    static final String NAME = "attendance";
+
+    private final Imports flow;
+    private final AttendanceSchema schema;
+    private final Encounters encounters;
+    private final TeamAccess team;
+    private final MessageSource texts;
+
+    AttendanceImporter(Imports flow, AttendanceSchema schema, Encounters encounters, TeamAccess team, MessageSource texts) {
+        this.flow = flow;
+        this.schema = schema;
+        this.encounters = encounters;
+        this.team = team;
+        this.texts = texts;
+    }
+
+    @Bean
+    static ImportKind attendanceImports(Encounters encounters, TeamAccess team) {
+        return new ImportKind(
+                NAME,
+                batch -> encounters.sees(batch.owner()),
+                batch -> team.permission(batch.owner()),
+                batch -> "/initiatives/" + batch.owner() + "/encounters");
+    }
+
+    /** Whoever may check firms in may import their attendance. */
+    public Permission permission(Encounter event) {
+        return team.permission(event.initiative())
+                .unless(event.status() == EncounterStatus.CALLED_OFF, () -> new StateMoved("problem.encounter-called-off"))
+                .and(encounters.begun(event));
+    }
+
+    /** Stores a file for a caller who cannot be asked about its columns. */
+    public Upload read(UUID event, UploadedFile file, Answers answers) {
+        return flow.store(this, event, List.of(file), answers, (upload, progress) -> valid(upload));
+    }
+
+    public Encounter event(Upload upload) {
+        return encounters.get(Objects.requireNonNull(upload.scope()));
+    }
+
+    @Override
+    public Upload find(Target target) {
+        return valid(flow.open(this, target.id("problem.import-not-found")));
+    }
+
+    private Upload valid(Upload upload) {
+        upload.mapping().requireValid(texts);
+        return upload;
+    }
+
+    @Override
+    public String page(Upload upload) {
+        return "/attendance-imports/" + upload.id();
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public ImportSchema authorisedSchema(@Nullable UUID scope) {
+        permission(encounters.get(Objects.requireNonNull(scope))).require();
+        return schema;
+    }
+
+    @Override
+    public String uploadPath(@Nullable UUID scope) {
+        return "/encounters/" + scope + "/attendance-imports";
+    }
+
+    @Override
+    public String preview(Upload upload, ImportProgress.Task progress) {
+        return page(upload);
+    }
+}

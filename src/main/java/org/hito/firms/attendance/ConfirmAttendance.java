@@ -1,0 +1,108 @@
+package org.hito.firms.attendance;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.annulment.batch.ImportBatches;
+import org.hito.command.ButtonCommand;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.command.Target;
+import org.hito.firms.attendance.AttendanceList.AttendanceChange;
+import org.hito.firms.encounter.Encounter;
+import org.hito.firms.encounter.Encounters;
+import org.hito.firms.encounter.ImportedGuests;
+import org.hito.organisation.enrolment.ListEnrolment;
+import org.hito.organisation.mistake.ImportedOrganisations;
+import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.RegisterBatch;
+import org.hito.platform.NotFound;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.spreadsheet.upload.Upload;
+import org.hito.spreadsheet.upload.UploadStore;
+
+/** Marks the firms of an uploaded list as present. Unknown firms are added as they are at the door, and no mail is sent. */
+@CommandRoute(
+        name = "confirm-attendance-import",
+        summary = "Record the attendance of the firms in an uploaded list; 409 if it changes nothing",
+        page = "/attendance-imports/{id}/confirm",
+        notice = "attendance.imported",
+        errors = CommandRoute.Errors.ALL)
+public class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendance.ImportedAttendance> {
+
+    /**
+     * @param present the firms that were marked as present
+     * @param batch annuls the import at {@code /api/records/import/<id>/annul}
+     */
+    public record ImportedAttendance(UUID event, int present, @JsonProperty("import") UUID batch) {}
+
+    private final AttendanceImporter importer;
+    private final AttendanceMatcher matcher;
+    private final Encounters encounters;
+    private final UploadStore uploads;
+    private final RegisterBatch register;
+    private final ImportedOrganisations organisations;
+    private final ListEnrolment enrolment;
+    private final ImportedGuests guests;
+    private final ImportBatches batches;
+
+    ConfirmAttendance(AttendanceImporter importer, AttendanceMatcher matcher, Encounters encounters, UploadStore uploads, RegisterBatch register, ImportedOrganisations organisations, ListEnrolment enrolment, ImportedGuests guests, ImportBatches batches) {
+        this.importer = importer;
+        this.matcher = matcher;
+        this.encounters = encounters;
+        this.uploads = uploads;
+        this.register = register;
+        this.organisations = organisations;
+        this.enrolment = enrolment;
+        this.guests = guests;
+        this.batches = batches;
+    }
+
+    @Override
+    public Permission permission(Upload upload) {
+        return importer.permission(importer.event(upload));
+    }
+
+    @Override
+    public ImportedAttendance execute(Upload upload) {
+        Encounter event = encounters.lock(Target.of(upload.scope()));
+        importer.permission(event).require();
+        if (!uploads.delete(upload.id())) {
+            throw new NotFound("problem.import-not-found");
+        }
+        register.lock();
+        List<AttendanceMatcher.Match> matches = matcher.match(upload, event, new ArrayList<>());
+        List<Organisation> present = firms(matches, EnumSet.complementOf(EnumSet.of(AttendanceChange.NONE)));
+        if (present.isEmpty()) {
+            throw StateMoved.slip("attendance.nothing");
+        }
+        UUID batch = batches.open(AttendanceImporter.NAME, event.initiative(), upload.fileName())
+                .id();
+        List<Organisation> added = firms(matches, Set.of(AttendanceChange.REGISTER));
+        register.add(added, batch);
+        batches.add(batch, added.stream().map(organisations::created).toList());
+        batches.add(
+                batch,
+                enrolment.add(
+                        event.initiative(),
+                        firms(matches, Set.of(AttendanceChange.REGISTER, AttendanceChange.ADD_TO_INITIATIVE))));
+        batches.add(batch, guests.checkIn(event, present.stream().map(Organisation::id).toList()));
+        return new ImportedAttendance(event.id(), present.size(), batch);
+    }
+
+    private static List<Organisation> firms(List<AttendanceMatcher.Match> matches, Set<AttendanceChange> changes) {
+        return matches.stream()
+                .filter(it -> changes.contains(it.change()))
+                .map(AttendanceMatcher.Match::firm)
+                .toList();
+    }
+
+    @Override
+    public Redirect redirect(Upload upload, ImportedAttendance result, Redirect standard) {
+        return standard.to("/encounters/" + result.event() + "/door");
+    }
+}

@@ -1,0 +1,39 @@
+package org.hito.organisation.activity;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.form.activity.ActivityCodes;
+import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
+
+/**
+ * The activity codes of an organisation, or those that a file gives it. Codes that are not known are empty.
+ *
+ * @param others separated by commas
+ */
+public record Codes(CiiuRevision revision, String main, String others) {
+
+    static Codes of(OrganisationActivity activity) {
+        return new Codes(activity.revision(), activity.mainCode(), activity.otherCodes());
+    }
+
+    /** The main code first. */
+    public List<String> all() {
+        return ActivityCodes.split(main + "," + others);
+    }
+
+    /** These codes in place of the stored ones. An empty cell changes nothing, unless the revision differs. */
+    Codes over(Codes stored) {
+        if (revision != stored.revision) {
+            return this;
+        }
+        String first = main.isEmpty() ? stored.main : main;
+        List<String> rest = ActivityCodes.split(others.isEmpty() ? stored.others : others).stream()
+                .filter(it -> !it.equals(first))
+                .toList();
+        return new Codes(revision, first, String.join(", ", rest));
+    }
+
+    OrganisationActivity of(UUID organisation, String name) {
+        return new OrganisationActivity(organisation, name, revision, main, others);
+    }
+}

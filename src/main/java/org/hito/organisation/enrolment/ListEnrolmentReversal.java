@@ -1,0 +1,131 @@
+package org.hito.organisation.enrolment;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.annulment.batch.ImportItem;
+import org.hito.annulment.batch.ImportReversal;
+import org.hito.annulment.batch.KeptReason;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.initiative.TeamAccess;
+import org.hito.organisation.register.ChainLink;
+import org.hito.platform.CurrentActor;
+import org.hito.platform.Rows;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Undoes {@link ListEnrolment#add}. A new actor leaves the initiative, and an earlier one returns to its former status. */
+@Component
+class ListEnrolmentReversal implements ImportReversal {
+
+    private final JdbcClient jdbc;
+    private final EnrolmentTable enrolments;
+    private final DropEnrolment drop;
+    private final Admission admission;
+    private final ActorUses uses;
+    private final TeamAccess team;
+    private final CurrentActor currentActor;
+    private final Trail trail;
+
+    ListEnrolmentReversal(JdbcClient jdbc, EnrolmentTable enrolments, DropEnrolment drop, Admission admission, ActorUses uses, TeamAccess team, CurrentActor currentActor, Trail trail) {
+        this.jdbc = jdbc;
+        this.enrolments = enrolments;
+        this.drop = drop;
+        this.admission = admission;
+        this.uses = uses;
+        this.team = team;
+        this.currentActor = currentActor;
+        this.trail = trail;
+    }
+
+    @Override
+    public String type() {
+        return ListEnrolment.ITEM_TYPE;
+    }
+
+    @Override
+    public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
+        Map<UUID, ImportItem> byActor = items.stream().collect(Collectors.toMap(ImportItem::record, it -> it));
+        List<ImportedActor> actors = actors(byActor.keySet());
+        if (actors.isEmpty()) {
+            return Map.of();
+        }
+        UUID initiative = actors.get(0).initiative();
+        if (!team.permission(initiative).isGranted()) {
+            return actors.stream().collect(Collectors.toMap(ImportedActor::id, it -> KeptReason.REFUSED));
+        }
+        Set<UUID> added = items.stream()
+                .filter(it -> it.replaced() == null)
+                .map(ImportItem::record)
+                .collect(Collectors.toSet());
+        Set<UUID> used = uses.used(actors, added);
+        Map<UUID, Enrolment> known = enrolments.last(initiative);
+        Map<UUID, KeptReason> kept = new HashMap<>();
+        Map<UUID, @Nullable ChainLink> waiting = new HashMap<>();
+        for (ImportedActor actor : actors) {
+            Enrolment last = known.get(actor.organisation());
+            if (last != null && (last.decidedBy() != null || last.open())) {
+                kept.put(actor.id(), KeptReason.CHANGED);
+            } else if (used.contains(actor.id())) {
+                kept.put(actor.id(), KeptReason.USED);
+            } else {
+                withdraw(actor, last, grounds);
+                if (added.contains(actor.id())) {
+                    jdbc.sql("DELETE FROM actor WHERE id = ?").param(actor.id()).update();
+                } else if (Boolean.parseBoolean(
+                        Objects.requireNonNull(byActor.get(actor.id())).replaced())) {
+                    waiting.put(actor.organisation(), actor.chainLink());
+                } else {
+                    jdbc.sql("UPDATE actor SET joined = false WHERE id = ?")
+                            .param(actor.id())
+                            .update();
+                }
+            }
+        }
+        admission.ask(initiative, waiting);
+        return kept;
+    }
+
+    private void withdraw(ImportedActor actor, @Nullable Enrolment last, String grounds) {
+        if (last != null && last.living()) {
+            drop.end(last, currentActor.person(), grounds);
+        }
+        jdbc.sql("DELETE FROM enrolment WHERE initiative = ? AND organisation = ? AND NOT proposed")
+                .params(actor.initiative(), actor.organisation())
+                .update();
+        trail.record(TrailEntry.of(AuditStream.initiative(actor.initiative()), "actor.left-out")
+                .with("organisation", actor.organisation().toString())
+                .with("name", actor.name())
+                .with("grounds", grounds));
+    }
+
+    @Override
+    public Optional<Link> link(UUID record) {
+        return jdbc.sql("SELECT name, organisation, initiative FROM actor WHERE id = ?")
+                .param(record)
+                .query((row, n) -> team.readsConfidential(row.getObject("initiative", UUID.class))
+                        ? new Link(row.getString("name"), "/actors/" + row.getString("organisation"))
+                        : null)
+                .optional();
+    }
+
+    private List<ImportedActor> actors(Set<UUID> ids) {
+        return jdbc.sql(
+                        """
+                        SELECT id, initiative, organisation, name, chain_link,
+                          greatest(row_since, 'epoch') AS since
+                        FROM actor WHERE id = ANY (?) ORDER BY id FOR UPDATE
+                        """)
+                .param(ids.toArray(UUID[]::new))
+                .query(Rows.of(ImportedActor.class))
+                .list();
+    }
+}

@@ -1,0 +1,102 @@
+package org.hito.organisation.sheet;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.form.activity.ActivityClasses;
+import org.hito.form.activity.ActivityCodes;
+import org.hito.organisation.activity.Codes;
+import org.hito.organisation.activity.OrganisationActivity.CiiuRevision;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.table.Sheet;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the CIIU codes of a sheet. Their revision is decided for the whole file. */
+final class ActivityCells {
+
+    private static final String REVISION = "ciiuRevision";
+    private static final int SAMPLE = 200;
+
+    /** Separates codes, and not the words of a name that follows one. */
+    private static final Pattern SEPARATOR = Pattern.compile(
+            "(?:(?<!^[0-9]),|[;/|\\n]|(?<=[0-9]{4})(?:\\s+y\\s|\\s*-|\\s))\\s*(?=[A-Ua-u]?[0-9]{3})");
+
+    private final MappedSheet mapped;
+    private final List<Integer> columns;
+    private final CiiuRevision revision;
+    private final Map<String, Boolean> listed = new HashMap<>();
+
+    ActivityCells(MappedSheet mapped) {
+        this.mapped = mapped;
+        this.columns = Stream.of(DetailColumn.MAIN_ACTIVITY, DetailColumn.OTHER_ACTIVITIES)
+                .flatMap(it -> mapped.columns(it.name()).stream())
+                .toList();
+        this.revision =
+                Objects.requireNonNullElse(mapped.answers().get(REVISION, CiiuRevision.class), CiiuRevision.FOURTH);
+    }
+
+    /** Asked if a third or more of the codes are no classes of the fourth revision. */
+    Optional<Question> question() {
+        List<String> codes = mapped.sheet().lines().stream()
+                .flatMap(line -> entries(line, columns))
+                .flatMap(it -> ActivityCodes.classOf(it).stream())
+                .limit(SAMPLE)
+                .toList();
+        long unknown = codes.stream().filter(it -> !isListed(it)).count();
+        if (unknown < 2 || unknown * 3 < codes.size()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Question(
+                REVISION,
+                Message.of("actor.import.revision"),
+                Stream.of(CiiuRevision.values()).map(Question.Option::of).toList(),
+                mapped.answers().get(REVISION) == null ? null : revision.name(),
+                Remark.of("CIIU_REVISION_ASSUMED", Message.of("actor.import.revision.assumed"))
+                        .inColumns(columns)));
+    }
+
+    /** Null if the row has no valid code. Of several codes in the main column, the first is the main one. */
+    @Nullable
+    Codes of(Sheet.Line line) {
+        String main = entries(line, mapped.columns(DetailColumn.MAIN_ACTIVITY.name()))
+                .limit(1)
+                .flatMap(it -> code(it).stream())
+                .findFirst()
+                .orElse("");
+        String others = entries(line, columns)
+                .flatMap(it -> code(it).stream())
+                .filter(it -> !it.equals(main))
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return main.isEmpty() && others.isEmpty() ? null : new Codes(revision, main, others);
+    }
+
+    boolean hasInvalidCode(Sheet.Line line) {
+        return entries(line, columns).anyMatch(it -> code(it).isEmpty());
+    }
+
+    private Optional<String> code(String entry) {
+        return ActivityCodes.classOf(entry).filter(it -> revision == CiiuRevision.THIRD || isListed(it));
+    }
+
+    private boolean isListed(String code) {
+        return listed.computeIfAbsent(code, it -> ActivityClasses.of(it).isPresent());
+    }
+
+    /** A cell without a digit, such as "No reporta", has no entry. */
+    private static Stream<String> entries(Sheet.Line line, List<Integer> columns) {
+        return columns.stream()
+                .map(line::multiline)
+                .flatMap(SEPARATOR::splitAsStream)
+                .map(String::strip)
+                .filter(it -> it.chars().anyMatch(Character::isDigit));
+    }
+}

@@ -1,0 +1,110 @@
+package org.hito.organisation.sheet;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.platform.PlainName;
+import org.hito.spreadsheet.table.Sheet;
+import org.jspecify.annotations.Nullable;
+
+/** Validates the rows of one file and compares them with the register and with each other, a batch at a time. */
+final class RowComparison {
+
+    /**
+     * @param lines the rows that are new, differ from the register or are invalid
+     * @param organisations the organisation of each valid row, by its number
+     * @param repeated the rows that only add a person to an earlier row's organisation
+     */
+    record Batch(List<ImportLine> lines, Map<Integer, UUID> organisations, Set<Integer> repeated) {}
+
+    private final UUID file;
+    private final Columns columns;
+    private final LineCheck check;
+    private final KnownLines known;
+    private final FoundCorrections corrections;
+    private final Clashes clashes;
+    private final Set<UUID> registered = new HashSet<>();
+
+    /** The organisation of each name and tax id so far. Null unless the file names people, of whom a firm can have several. */
+    private final @Nullable Map<String, UUID> earlier;
+
+    RowComparison(
+            UUID file,
+            Columns columns,
+            LineCheck check,
+            KnownLines known,
+            FoundCorrections corrections,
+            Clashes clashes,
+            boolean namesPeople) {
+        this.file = file;
+        this.columns = columns;
+        this.check = check;
+        this.known = known;
+        this.corrections = corrections;
+        this.clashes = clashes;
+        this.earlier = namesPeople ? new HashMap<>() : null;
+    }
+
+    Batch of(List<Sheet.Line> rows) {
+        Map<Integer, UUID> organisations = new HashMap<>(known.of(rows, columns));
+        Map<String, Integer> firstRows = new HashMap<>();
+        Map<Integer, String> repeated = new HashMap<>();
+        List<ImportLine> checked = new ArrayList<>();
+        for (Sheet.Line row : rows) {
+            if (!organisations.containsKey(row.number())) {
+                ImportLine line = check.check(row);
+                if (isRepeated(line, firstRows)) {
+                    repeated.put(line.number(), identity(line));
+                } else {
+                    checked.add(line);
+                }
+            }
+        }
+        List<ImportLine> lines = compare(checked, organisations);
+        Map<String, UUID> seen = earlier == null ? new HashMap<>() : earlier;
+        firstRows.forEach((identity, row) -> seen.computeIfAbsent(identity, it -> organisations.get(row)));
+        for (Sheet.Line row : rows) {
+            String identity = repeated.get(row.number());
+            if (identity != null && seen.containsKey(identity)) {
+                organisations.put(row.number(), seen.get(identity));
+            } else if (identity != null) {
+                // The earlier row is in conflict with something, and so is this one.
+                repeated.remove(row.number());
+                lines.addAll(compare(List.of(check.check(row)), organisations));
+            }
+        }
+        return new Batch(lines, organisations, repeated.keySet());
+    }
+
+    private boolean isRepeated(ImportLine line, Map<String, Integer> firstRows) {
+        return earlier != null
+                && line.good()
+                && (earlier.containsKey(identity(line)) || firstRows.putIfAbsent(identity(line), line.number()) != null);
+    }
+
+    private static String identity(ImportLine line) {
+        return line.taxId() + " "
+                + PlainName.withoutLegalForm(Objects.requireNonNull(line.name()))
+                        .replace(" ", "");
+    }
+
+    /** Marks corrections, conflicts and similar names, and drops the lines that change nothing. */
+    private List<ImportLine> compare(List<ImportLine> checked, Map<Integer, UUID> organisations) {
+        FoundCorrections.Found found = corrections.in(checked, columns.has(Column.KIND), registered);
+        organisations.putAll(found.same());
+        found.lines().forEach((line, it) -> organisations.put(line, it.organisation()));
+        List<ImportLine> lines = clashes.alike(clashes.found(checked.stream()
+                .filter(it -> !found.same().containsKey(it.number()))
+                .map(it -> it.correcting(found.lines().get(it.number())))
+                .toList()));
+        lines.stream()
+                .filter(ImportLine::good)
+                .forEach(it -> organisations.put(it.number(), ActorImport.newOrganisation(file, it.number())));
+        return new ArrayList<>(lines);
+    }
+}
