@@ -99,6 +99,11 @@ public class UploadStore {
                 .list();
     }
 
+    /** The name of the upload's first file. Empty for pasted text, and if the upload is gone. */
+    public String fileName(UUID id) {
+        return jdbc.sql("SELECT name FROM spreadsheet_upload_file WHERE upload = ? AND position = 0").param(id).query(String.class).optional().orElse("");
+    }
+
     /** The name of the importer that an upload belongs to. */
     public String importer(UUID id) {
         return jdbc.sql("SELECT importer FROM spreadsheet_upload WHERE id = ? AND person = ?")

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
-import java.util.function.ToIntFunction;
+import java.util.function.ToIntBiFunction;
 import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.command.NotACommand;
@@ -23,6 +23,7 @@ import org.hito.results.importing.MeasurementText;
 import org.hito.results.importing.RecordLines;
 import org.hito.results.importing.RecordValidLines;
 import org.hito.results.importing.SheetValue;
+import org.hito.results.importing.TextImport;
 import org.hito.results.indicator.Indicators;
 import org.hito.spreadsheet.mapping.MappingSummary;
 import org.hito.spreadsheet.upload.Imports;
@@ -158,22 +159,20 @@ class LinesPages {
     @PostMapping
     String recordAll(@PathVariable String id, @ModelAttribute Confirmation sent, RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
-        return confirm(initiative, sent, flash, text -> commands.run(
-                        RecordLines.class, Target.of(initiative), new RecordLines.SentLines(text, null))
+        return confirm(initiative, sent, flash, (target, text) -> commands.run(RecordLines.class, target, new RecordLines.SentLines(text, null))
                 .recorded());
     }
 
     @PostMapping("/right")
     String recordValid(@PathVariable String id, @ModelAttribute Confirmation sent, RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
-        return confirm(initiative, sent, flash, text -> commands.run(
-                        RecordValidLines.class, Target.of(initiative), new RecordValidLines.SentText(text, null))
+        return confirm(initiative, sent, flash, (target, text) -> commands.run(RecordValidLines.class, target, new RecordValidLines.SentText(text, null))
                 .recorded());
     }
 
     /** Invalid values become a new upload, so that the user can go on to correct them. */
     private String confirm(
-            UUID initiative, Confirmation sent, RedirectAttributes flash, ToIntFunction<String> command) {
+            UUID initiative, Confirmation sent, RedirectAttributes flash, ToIntBiFunction<Target, String> command) {
         team.mustRecord(initiative);
         UUID upload = uploadId(sent.upload());
         MeasurementPreview preview = importer.open(initiative, upload);
@@ -183,7 +182,8 @@ class LinesPages {
             flash.addFlashAttribute("noticeTone", "warm");
             return "redirect:" + importer.previewPath(initiative, upload);
         }
-        Object[] count = {command.applyAsInt(text)};
+        Target target = Target.of(initiative).with(TextImport.FILE_NAME, uploads.fileName(upload));
+Object[] count = {command.applyAsInt(target, text)};
         uploads.delete(upload);
         flash.addFlashAttribute(
                 "notice", messages.getMessage("measurement.import.recorded", count, LocaleContextHolder.getLocale()));
