@@ -21,12 +21,12 @@ public class DryRuns {
         try {
             return Objects.requireNonNull(transaction.execute(status -> {
                 status.setRollbackOnly();
-                return work.get();
+                return ReadOnce.suspended(work);
             }));
         } finally {
             // Nobody was refused anything yet, so the commands' audit entries about refusals are dropped.
             AfterRequest.takeWork(RequestContextHolder.currentRequestAttributes());
-            ReadOnce.clear();
+            
         }
     }
 }

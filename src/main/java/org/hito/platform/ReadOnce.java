@@ -23,6 +23,7 @@ public final class ReadOnce {
 
     private static final String READING = ReadOnce.class.getName() + ".reading";
 
+    private static final String WRITING = ReadOnce.class.getName() + ".writing";
     private static final String CACHED = ReadOnce.class.getName() + ".cached.";
 
     private ReadOnce() {}
@@ -45,6 +46,17 @@ public final class ReadOnce {
             return work.get();
         } finally {
             request.removeAttribute(READING, RequestAttributes.SCOPE_REQUEST);
+        }
+    }
+
+    /** Caches nothing during this work, which changes data although the request only reads. */
+    static <T> T suspended(Supplier<T> work) {
+        RequestAttributes request = RequestContextHolder.currentRequestAttributes();
+        request.setAttribute(WRITING, true, RequestAttributes.SCOPE_REQUEST);
+        try {
+            return work.get();
+        } finally {
+            request.removeAttribute(WRITING, RequestAttributes.SCOPE_REQUEST);
         }
     }
 
@@ -113,8 +125,7 @@ public final class ReadOnce {
 
     /** The page that is looked at, or null where something is done. */
     static @Nullable RequestAttributes page() {
-        return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes request
-                        && (request.getRequest().getMethod().equals("GET")
+        return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes request && request.getRequest().getAttribute(WRITING) == null && (request.getRequest().getMethod().equals("GET")
                                 || request.getRequest().getAttribute(READING) != null)
                 ? request
                 : null;

@@ -20,8 +20,6 @@ public class Savepoints {
 
     /** The step's exception is thrown on, and the surrounding transaction stays usable. */
     public <T> T run(Supplier<T> step) {
-        // A preview may be a GET request, whose reads are cached.
-        ReadOnce.clear();
         return Objects.requireNonNull(nested.execute(status -> step.get()));
     }
 }

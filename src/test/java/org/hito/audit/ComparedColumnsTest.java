@@ -81,6 +81,8 @@ public class ComparedColumnsTest {
             council_seat | body retired_on
             council_session | body
             creation_arrival | brought_by
+            project | earlier_gate earlier_decided_on earlier_decided_by earlier_minutes
+            operation_year | approved_by
             creation_arrival_milestone | day decided_by
             enrolment | organisation primary_initiative decided_by decided_at
             initiative | status_before_hold exclusion
@@ -142,6 +144,8 @@ public class ComparedColumnsTest {
             council_session_seat | ordinal stays | arrivals and departures during a session
             creation_arrival | phase brought_at item confirmation | the imported answers and earlier minutes
             creation_arrival_milestone | minutes files | the imported answers and earlier minutes
+            creation_arrival_import | * | the imported answers and earlier minutes
+            import_batch | * | the list of the records that an import stored
             creation_registration | deployment form_version | which form, task or rules a record came from
             creation_reopening creation_rework | * | reopened milestones
             encounter | times_asked person at | who recorded, convened or decided something
@@ -193,6 +197,7 @@ public class ComparedColumnsTest {
             actor_contact* | contacts
             actor_consent_link calendar_address password_link sign_in_link | secret links
             actor_import* spreadsheet_* | uploaded lists of organisations
+            import_item | the list of the records that an import stored
             council_sealed_vote | secret ballots while their vote is open
             inbox_draft inbox_start_draft | drafts of forms
             inbox_audience inbox_former_audience | assignees and planned dates of tasks

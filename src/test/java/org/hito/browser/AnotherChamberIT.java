@@ -21,6 +21,7 @@ import org.hito.HitoCommandLine;
 import org.hito.audit.RecordCheck;
 import org.hito.notification.MailTest;
 import org.hito.notification.Mailbox;
+import org.hito.onboarding.SixYearCluster;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Api;
 import org.hito.testing.As;
@@ -31,6 +32,7 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.core.env.Environment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.test.web.servlet.MockMvc;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An invented chamber in Caldas goes from an empty installation to an approved milestone, and corrects its mistakes on the way. It uses
@@ -89,7 +91,8 @@ class AnotherChamberIT {
         leaveTheTrialCouncil();
         approveTheMilestone();
         putEverydayMistakesRight();
-        recoverTheAdministratorsAccess();
+bringInARunningCluster();
+recoverTheAdministratorsAccess();
 
         assertThat(records.in(
                         Set.of(),
@@ -301,11 +304,17 @@ class AnotherChamberIT {
         mistakes().putTheOthersRight(FIRM, "Ana Soto");
     }
 
+    private void bringInARunningCluster() {
+        JsonNode imported = new SixYearCluster(calendar.today(), "Cumanday", "Neira").importAndCompare(new Api(mvc, as), director());
+        assertThat(marta.open("/initiatives/" + imported.path("initiative").asString() + "/arrival").text()).contains("El consejo está votando si confirma").contains(SixYearCluster.PROJECTS);
+    }
+
+    private UUID director() {
+        return jdbc.sql("SELECT id FROM person WHERE username = 'marta'").query(UUID.class).single();
+    }
+
     private ChamberMistakes mistakes() {
-        UUID director = jdbc.sql("SELECT id FROM person WHERE username = 'marta'")
-                .query(UUID.class)
-                .single();
-        return new ChamberMistakes(marta, new Api(mvc, as), director, initiative, calendar.today());
+        return new ChamberMistakes(marta, new Api(mvc, as), director(), initiative, calendar.today());
     }
 
     private void recoverTheAdministratorsAccess() {

@@ -3,6 +3,7 @@ package org.hito.annulment.batch;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -108,7 +109,7 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
 
     @Override
     public void annul(ImportBatch batch, String grounds) {
-        approvals.forEach(it -> it.beforeAnnulment(batch, grounds));
+        
         List<ImportItem> items = batches.lastFirst(batch.id());
         int kept = 0;
         int from = 0;
@@ -126,6 +127,8 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
                 .with("reversed", items.size() - kept)
                 .with("kept", kept);
         annulments.add(type(), batch.id(), grounds, null, entry);
+        Set<String> keptTypes = batches.counts(batch.id()).stream().filter(it -> it.kept() > 0).map(ImportBatches.Count::type).collect(Collectors.toSet());
+        approvals.forEach(it -> it.annulled(batch, grounds, keptTypes));
     }
 
     /** Returns how many records stay. */

@@ -1,5 +1,6 @@
 package org.hito.annulment.batch;
 
+import java.util.Set;
 import java.util.UUID;
 
 /** Involves the council in the annulment of some imports. It is asked about the imports of every kind. */
@@ -11,6 +12,10 @@ public interface ImportApproval {
     /** Returns the council's item. If the council agrees, call {@link ImportAnnulment#annul}. */
     UUID ask(ImportBatch batch, String grounds);
 
-    /** Called before the records are reversed, whether approval was needed or not. It may throw. */
-    void beforeAnnulment(ImportBatch batch, String grounds);
+    /**
+     * Called after the records were reversed, whether approval was needed or not.
+     *
+     * @param keptTypes the types of the records that stay
+     */
+    void annulled(ImportBatch batch, String grounds, Set<String> keptTypes);
 }

@@ -21,9 +21,9 @@ class ArrivalRecords implements RecordDeclaration {
                 .notCompared(
                         "the imported answers and earlier minutes of an initiative that was brought in",
                         "They were made outside Hito. The initiative and its milestones are compared.")
-                .parts("creation_arrival_milestone")
+                .parts("creation_arrival_milestone", "creation_arrival_import")
                 .readableBy(READERS)
-                .events(
+                .events(ContinuePhase.EVENT, ImportDecided.ANNULMENT_APPLIED, ImportDecided.ANNULMENT_NOT_APPLIED, ImportDecided.ANNULMENT_REFUSED, ImportDecided.CONFIRMED, ImportDecided.REFUSED, ImportQuestions.ANNULMENT_ASKED, ImportQuestions.ASKED,
                         "initiative.arrival-confirmed",
                         "initiative.arrival-refused",
                         "initiative.brought-in",

@@ -30,7 +30,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Asks the council to confirm the phase of an initiative that was brought in. The director asks again after a rejection, or if there was no council before. */
+/**
+ * Asks the council to confirm the phase of an initiative that was brought in, and the earlier decisions in its workbooks. The director
+ * asks again after a rejection, or if there was no council before.
+ */
 @CommandRoute(
         name = "ask-to-confirm-arrival",
         summary = "Ask the council again to confirm an initiative that was brought in",
@@ -47,6 +50,8 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
     private final Trail trail;
     private final Moments moments;
     private final MessageSource texts;
+    private final PastImports imports;
+    private final ImportQuestions questions;
 
     AskToConfirm(
             ArrivalRegister arrivals,
@@ -56,7 +61,7 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
             PutToVote council,
             Trail trail,
             Moments moments,
-            MessageSource texts) {
+            MessageSource texts, PastImports imports, ImportQuestions questions) {
         this.arrivals = arrivals;
         this.initiatives = initiatives;
         this.access = access;
@@ -65,6 +70,8 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
         this.trail = trail;
         this.moments = moments;
         this.texts = texts;
+        this.imports = imports;
+        this.questions = questions;
     }
 
     @Override
@@ -73,7 +80,7 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
         Arrival arrival = subject.arrival();
         return access.permission(initiative, TeamRole.DIRECTOR)
                 .and(initiative.status().work())
-                .unless(!arrival.confirmation().canBeAsked(), () -> StateMoved.slip("problem.arrival-asked"))
+                .unless(!arrival.confirmation().canBeAsked() && unasked(initiative.id()).isEmpty(), () -> StateMoved.slip("problem.arrival-asked"))
                 .unless(council(initiative) == null, () -> new StateMoved("problem.arrival-no-council"));
     }
 
@@ -87,8 +94,33 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
             it.decidedBy(Objects.requireNonNull(council(it)));
             return current;
         });
-        putToVote(locked.initiative(), locked.arrival());
+        if (locked.arrival().confirmation().canBeAsked()) {
+            putToVote(locked.initiative(), locked.arrival());
+        } else {
+            questions.askToConfirm(locked.initiative(), unasked(id));
+        }
         return arrivals.of(id).orElseThrow();
+    }
+
+    private List<PastImport> unasked(UUID initiative) {
+        return imports.of(initiative).stream().filter(it -> it.isPending() && it.confirmation().canBeAsked()).toList();
+    }
+
+    /**
+     * Has the council confirm an imported workbook. It joins the question about the arrival if that has not been put yet.
+     *
+     * @param decisions a line for each earlier decision in it
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void imported(UUID id, UUID batch, List<String> decisions) {
+        PastImport past = imports.add(batch, id, String.join("\n", decisions));
+        Initiative initiative = initiatives.get(id);
+        Arrival arrival = arrivals.of(id).orElseThrow();
+        if (arrival.confirmation() != Arrival.Confirmation.OPEN) {
+            questions.askToConfirm(initiative, List.of(past));
+        } else if (initiative.body() != null) {
+            putToVote(initiative, arrival);
+        }
     }
 
     /** Asks by itself, unless the director was faster. */
@@ -121,6 +153,9 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
 
     private void putToVote(Initiative initiative, Arrival arrival) {
         UUID id = initiative.id();
+        List<PastImport> included = imports.of(id).stream()
+                .filter(it -> it.confirmation().canBeAsked() || (it.confirmation() == Arrival.Confirmation.ASKED && Objects.equals(it.item(), arrival.item())))
+                .toList();
         UUID item = council.execute(new Question(
                 Objects.requireNonNull(initiative.body()),
                 ItemKind.STRATEGIC,
@@ -129,18 +164,19 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
                 null,
                 1,
                 beginning(LocaleContextHolder.getLocale()) + initiative.name(),
-                text(arrival),
+                text(arrival, included),
                 List.of(),
                 List.of(),
                 initiative.directing(),
                 arrival.item()));
         arrivals.asked(id, item);
+included.forEach(it -> imports.update(it, Arrival.Confirmation.ASKED, item));
         TrailEntry asked = TrailEntry.of(AuditStream.initiative(id), "initiative.confirmation-asked")
                 .with("item", item.toString());
         trail.record(InitiativeBodies.told(asked, initiative));
     }
 
-    private String text(Arrival arrival) {
+    private String text(Arrival arrival, List<PastImport> included) {
         List<String> lines = new ArrayList<>();
         lines.add(say(
                 "creation.arrival.item.stands",
@@ -154,6 +190,7 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
                         it.decidedBy())));
         lines.add(say("creation.arrival.item.where"));
         lines.add(say("creation.arrival.item.request"));
+lines.addAll(questions.describe(included));
         return String.join("\n", lines);
     }
 

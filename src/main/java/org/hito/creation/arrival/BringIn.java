@@ -27,7 +27,6 @@ class BringIn {
     private final Initiatives initiatives;
     private final ArrivalRegister arrivals;
     private final WhatItHas has;
-    private final AskToConfirm askToConfirm;
     private final Processes processes;
     private final LifecycleTurn turn;
     private final Trail trail;
@@ -38,7 +37,6 @@ class BringIn {
             Initiatives initiatives,
             ArrivalRegister arrivals,
             WhatItHas has,
-            AskToConfirm askToConfirm,
             Processes processes,
             LifecycleTurn turn,
             Trail trail,
@@ -47,7 +45,6 @@ class BringIn {
         this.initiatives = initiatives;
         this.arrivals = arrivals;
         this.has = has;
-        this.askToConfirm = askToConfirm;
         this.processes = processes;
         this.turn = turn;
         this.trail = trail;
@@ -83,9 +80,6 @@ class BringIn {
                 PhaseModels.entry(phase), PhaseModels.LIFECYCLE, id.toString(), Map.of("initiativeId", id.toString()));
         if (phase == null || phase == Phase.IMPLEMENTATION) {
             turn.announce(new InitiativeFormalised(id));
-        }
-        if (registration.body() != null) {
-            askToConfirm.ask(id);
         }
         return initiatives.get(id);
     }

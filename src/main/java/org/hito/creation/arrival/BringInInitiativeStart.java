@@ -61,6 +61,7 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
     private final FormSubmission submission;
     private final KnownNames known;
     private final ActorTaxIds taxIds;
+    private final AskToConfirm askToConfirm;
 
     BringInInitiativeStart(
             BringIn bringIn,
@@ -71,7 +72,7 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
             JsonMapper json,
             FormSubmission submission,
             KnownNames known,
-            ActorTaxIds taxIds) {
+            ActorTaxIds taxIds, AskToConfirm askToConfirm) {
         this.bringIn = bringIn;
         this.dates = dates;
         this.around = around;
@@ -81,6 +82,7 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
         this.submission = submission;
         this.known = known;
         this.taxIds = taxIds;
+        this.askToConfirm = askToConfirm;
     }
 
     @Override
@@ -99,6 +101,15 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
 
     @Override
     public Initiative execute(None none, FormInput input) {
+        Initiative created = create(input);
+        if (created.body() != null) {
+            askToConfirm.ask(created.id());
+        }
+        return created;
+    }
+
+    /** Does not ask the council. The caller checks the permission, and has the council asked in the same transaction. */
+    public Initiative create(FormInput input) {
         BringInInitiativeForm form = input.validate(BringInInitiativeForm.class, this::validate);
         Registration registration = new Registration(
                 form.name(),

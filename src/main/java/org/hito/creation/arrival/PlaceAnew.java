@@ -39,6 +39,7 @@ class PlaceAnew {
     private final LifecycleTurn turn;
     private final NotifyDelay delays;
     private final Trail trail;
+    private final PastImports imports;
 
     PlaceAnew(
             RoundsOfInitiative rounds,
@@ -48,7 +49,7 @@ class PlaceAnew {
             Processes processes,
             LifecycleTurn turn,
             NotifyDelay delays,
-            Trail trail) {
+            Trail trail, PastImports imports) {
         this.rounds = rounds;
         this.arrivals = arrivals;
         this.has = has;
@@ -57,6 +58,7 @@ class PlaceAnew {
         this.turn = turn;
         this.delays = delays;
         this.trail = trail;
+        this.imports = imports;
     }
 
     /** Leave as long as no council has had anything before it that hangs on the phase. */
@@ -66,7 +68,8 @@ class PlaceAnew {
                 .unless(
                         initiative.milestones().stream().anyMatch(it -> it.round() > 0)
                                 || rounds.askedAboutYears(initiative.id()),
-                        () -> new StateMoved("problem.arrival-decided-here"));
+                        () -> new StateMoved("problem.arrival-decided-here"))
+.unless(imports.of(initiative.id()).stream().anyMatch(it -> !it.summary().isEmpty()), () -> new StateMoved("problem.arrival-has-past"));
     }
 
     /**

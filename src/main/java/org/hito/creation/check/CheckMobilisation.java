@@ -15,7 +15,6 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.MissingNode;
 
 /** Looks at the environment and at the kinds of actor before milestone I is submitted. */
 @Component
@@ -43,9 +42,13 @@ public class CheckMobilisation {
                 new PhaseCheck(PhaseCheck.Kind.ACTOR_KINDS, kinds.met(), missing, missing, "actor-kinds", List.of());
         checks.keep(initiative, Phase.MOBILISATION, round, actorKinds, Map.of("missing", kinds.missing()));
 
-        JsonNode assessment = entries.newest(initiative, "assess-environment")
-                .<JsonNode>map(FormEntry::data)
-                .orElse(MissingNode.getInstance());
+        JsonNode assessment = entries.newest(initiative, "assess-environment").<JsonNode>map(FormEntry::data).orElse(null);
+        if (assessment == null) {
+            // The table would read missing ratings as "none", and so tell the council something that nobody found.
+            List<Reason> unknown = List.of(Reason.of("creation.check.environment-not-assessed"));
+            checks.keep(initiative, Phase.MOBILISATION, round, new PhaseCheck(PhaseCheck.Kind.ENVIRONMENT, false, unknown, unknown, EnvironmentViability.DECISION, List.of()), Map.of());
+            return false;
+        }
         var evaluation = decisions.evaluate(
                 processDefinitionId, EnvironmentViability.DECISION, EnvironmentViability.inputs(assessment));
         PhaseCheck environment = EnvironmentViability.check(evaluation);

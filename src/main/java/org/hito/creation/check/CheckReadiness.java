@@ -1,6 +1,8 @@
 package org.hito.creation.check;
 
+import java.util.List;
 import java.util.UUID;
+import org.hito.council.rule.Reason;
 import org.hito.initiative.Phase;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.workflow.engine.Decisions;
@@ -16,7 +18,9 @@ import tools.jackson.databind.node.MissingNode;
 @Component
 public class CheckReadiness {
 
-    private final ActorRegister register;
+    private static final List<String> COUNTED_FORMS = List.of("assess-institutions", "secure-resources", "design-organisation", "define-governance", "plan-actions");
+
+private final ActorRegister register;
     private final FormEntries entries;
     private final Decisions decisions;
     private final PhaseChecks checks;
@@ -33,7 +37,9 @@ public class CheckReadiness {
     public boolean execute(UUID initiative, int round, String processDefinitionId) {
         var inputs = PhaseReadiness.inputs(register.of(initiative), form -> entered(initiative, form));
         var evaluation = decisions.evaluate(processDefinitionId, PhaseReadiness.DECISION, inputs);
-        PhaseCheck readiness = PhaseReadiness.check(evaluation);
+        PhaseCheck found = PhaseReadiness.check(evaluation);
+        boolean complete = found.met() || COUNTED_FORMS.stream().allMatch(it -> entries.newest(initiative, it).isPresent());
+        PhaseCheck readiness = complete ? found : found.precededBy(Reason.of("creation.check.steps-not-entered"));
         checks.keep(initiative, Phase.STRUCTURING, round, readiness, inputs);
         return readiness.met();
     }

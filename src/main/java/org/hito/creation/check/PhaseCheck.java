@@ -1,6 +1,7 @@
 package org.hito.creation.check;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.hito.council.rule.Reason;
 
 /**
@@ -13,6 +14,11 @@ import org.hito.council.rule.Reason;
  */
 public record PhaseCheck(
         Kind kind, boolean met, List<Reason> reasons, List<Reason> gaps, String source, List<String> rules) {
+
+    /** The same findings after a sentence that qualifies them. */
+    PhaseCheck precededBy(Reason caveat) {
+        return new PhaseCheck(kind, met, Stream.concat(Stream.of(caveat), reasons.stream()).toList(), gaps, source, rules);
+    }
 
     /** What is looked at. */
     public enum Kind {

@@ -79,7 +79,8 @@ public class AccountingImports {
     private AccountingReport run(Upload upload, ImportProgress.Task task, boolean confirmed) {
         UUID initiative = Objects.requireNonNull(upload.scope());
         AccountingFile file = AccountingImporter.read(upload, texts);
-        LedgerWriter.Written written = writer.write(initiative, file, task);
+        task.expect(file.rows().size());
+LedgerWriter.Written written = writer.write(initiative, file, () -> task.advance(1));
         UUID batch = null;
         if (confirmed && !written.items().isEmpty()) {
             batch = batches.open(AccountingImporter.NAME, initiative, upload.fileName()).id();

@@ -9,7 +9,6 @@ import org.hito.finance.accounting.AccountingReport.LedgerSide;
 import org.hito.finance.accounting.AccountingReport.ReportedRow;
 import org.hito.finance.accounting.AccountingReport.RowOutcome;
 import org.hito.finance.ledger.LedgerEntry;
-import org.hito.spreadsheet.upload.ImportProgress;
 import org.springframework.context.MessageSource;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
@@ -37,17 +36,17 @@ class LedgerWriter {
         this.texts = texts;
     }
 
-    Written write(UUID initiative, AccountingFile file, ImportProgress.Task task) {
+    Written write(UUID initiative, AccountingFile file, Runnable onRow) {
         // The second of two concurrent imports waits here, and then finds the entries of the first.
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('finance.accounting ' || ?))").param(initiative.toString()).query().listOfRows();
         Reconciliation reconciliation = new Reconciliation(file.rows(), entries.of(initiative));
         List<ReportedRow> rows = new ArrayList<>();
         List<ImportItem> items = new ArrayList<>();
-        task.expect(reconciliation.newRows().size());
+        
         for (AccountingRow row : reconciliation.newRows()) {
             ReportedRow recorded = recorder.record(row, id -> items.add(ImportItem.created(LedgerEntry.TYPE, id)));
             rows.add(recorded);
-            task.advance(1);
+            onRow.run();
         }
         List<ReportedRow> added = rows.stream().filter(it -> it.outcome() == RowOutcome.NEW).toList();
         reconciliation.matches().forEach((row, match) -> rows.add(matched(row, match)));

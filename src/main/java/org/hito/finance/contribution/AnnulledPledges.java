@@ -45,21 +45,20 @@ class AnnulledPledges implements AnnulledUses {
 
     @Override
     public void remove(UUID[] organisations, String grounds) {
-        for (Pledge pledge : pledges(organisations)) {
-            for (String sql : List.of(
-                    "DELETE FROM contribution_change WHERE contribution = ? RETURNING id",
-                    "DELETE FROM contribution_movement WHERE contribution = ? RETURNING id",
-                    "DELETE FROM contribution WHERE id = ? RETURNING id")) {
-                annulments.delete(jdbc.sql(sql)
-                        .param(pledge.id())
-                        .query((row, n) -> row.getObject(1, UUID.class))
-                        .list());
-            }
-            trail.record(TrailEntry.of(AuditStream.initiative(pledge.initiative()), REMOVED)
-                    .with(Amendable.RECORD, pledge.id().toString())
-                    .with("name", pledge.contributor())
-                    .with("grounds", grounds));
+        pledges(organisations).forEach(it -> remove(it, grounds));
+    }
+
+    void remove(Pledge pledge, String grounds) {
+        for (String sql : List.of(
+                "DELETE FROM contribution_change WHERE contribution = ? RETURNING id",
+                "DELETE FROM contribution_movement WHERE contribution = ? RETURNING id",
+                "DELETE FROM contribution WHERE id = ? RETURNING id")) {
+            annulments.delete(jdbc.sql(sql).param(pledge.id()).query((row, n) -> row.getObject(1, UUID.class)).list());
         }
+        trail.record(TrailEntry.of(AuditStream.initiative(pledge.initiative()), REMOVED)
+                .with(Amendable.RECORD, pledge.id().toString())
+                .with("name", pledge.contributor())
+                .with("grounds", grounds));
     }
 
     /** A pledge from which a project has spent stays, because the project's own records refer to it. */

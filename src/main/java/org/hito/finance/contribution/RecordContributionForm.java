@@ -29,7 +29,7 @@ public record RecordContributionForm(
         @Nullable String grounds) {
 
     /** In the place of a project: the contribution is for the initiative itself. */
-    static final String NO_PROJECT = "INITIATIVE";
+    public static final String NO_PROJECT = "INITIATIVE";
 
     @Nullable
     UUID projectId() {

@@ -32,7 +32,7 @@ class ActionLog {
     static final String REPORTED = "operation.action-reported";
     static final String CARRIED_OVER = "operation.action-carried-over";
 
-    private static final String ID = "planAction";
+    static final String ID = "planAction";
     private static final Set<String> EVENTS = Set.of(
             PLANNED,
             REMOVED,

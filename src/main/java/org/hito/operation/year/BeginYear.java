@@ -72,7 +72,7 @@ class BeginYear {
         return broughtIn && today.getMonth().compareTo(LATE) >= 0 ? today.getYear() + 1 : today.getYear();
     }
 
-    private void begun(Year year) {
+    void begun(Year year) {
         trail.record(YearTrail.standing(year, "operation.year-begun").with("firstQuarter", year.firstQuarter()));
         processes.start(
                 YearModel.ID,

@@ -115,6 +115,11 @@ public record Year(
         return with(status, reported, now, goal, outcome, remarks, approvedAt, closedAt);
     }
 
+    /** Whether its plan was approved before Hito had the year. */
+    public boolean approvedElsewhere() {
+        return approvedAt != null && approvedAt.isBefore(begunAt);
+    }
+
     public boolean open() {
         return status != YearStatus.CLOSED;
     }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.audit.Amendable;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
@@ -35,6 +36,8 @@ public class YearRecords implements RecordDeclaration {
     static final String PERIODS_CHANGED = "operation.year-periods-changed";
     static final String PLAN_RECALLED = "operation.year-plan-recalled";
     static final String REPORT_RECALLED = "operation.year-report-recalled";
+    static final String IMPORTED = "operation.year-imported";
+    static final String REMOVED = "operation.year-removed";
     static final String PERIODS = "reportingPeriods";
 
     private static final Pattern YEAR_PAGE = Pattern.compile("/initiatives/([^/]+)/years/\\d+(/actions/[^/]+)?");
@@ -46,6 +49,9 @@ public class YearRecords implements RecordDeclaration {
     /** How a year stands, as {@link YearTrail#standing} tells it. */
     private static final List<String> STANDING =
             List.of("goal", "lastOutcome", "councilRemarks", "approvedAt", "closedAt");
+
+    /** Makes the comparisons forget a year that an import replaced, or whose import was annulled. Its number identifies it. */
+    private static final Comparison.Amended REMOVALS = new Comparison.Amended(List.of(Amendable.annulledOnly(ImportedPlans.TYPE, "operation_year", REMOVED)), (event, value) -> value);
 
     private final TrailedRows rows;
     private final ActionLog actions;
@@ -97,13 +103,11 @@ public class YearRecords implements RecordDeclaration {
                         "operation.year-closed",
                         "operation.year-decided",
                         "operation.year-ended",
-                        PLAN_RECALLED,
-                        REPORT_RECALLED,
-                        PERIODS_CHANGED)
+                        IMPORTED, REMOVED, PLAN_RECALLED, REPORT_RECALLED, PERIODS_CHANGED)
                 .with(yearEvents())
                 .processes(READERS, "operating-year")
                 .otherLinks(YearRecords::links)
-                .comparedBy(this::comparisons)
+                .comparedBy(() -> comparisons().stream().map(it -> it.amendedBy(REMOVALS)).toList())
                 .comparedBy(actions::comparisons)
                 .with(new Baseline(ActionLog.KIND, actions::baseline))
                 .shownOn(YearRecords::actionsOn));
@@ -140,7 +144,7 @@ public class YearRecords implements RecordDeclaration {
         Object year = entry.data() == null ? null : entry.data().get(YEAR);
         return new AuditStream(entry.stream())
                 .initiative()
-                .filter(it -> year != null && entry.event().startsWith("operation.year-"))
+                .filter(it -> year != null && entry.event().startsWith("operation.year-") && !entry.event().equals(REMOVED))
                 .map(it -> List.of(new Link("years", "/initiatives/" + it + "/years/" + year)))
                 .orElse(List.of());
     }
@@ -149,12 +153,13 @@ public class YearRecords implements RecordDeclaration {
         return List.of(
                 new Comparison(
                                 "operation-year",
-                                Set.of(BEGUN),
+                                Set.of(BEGUN, IMPORTED),
                                 List.of(YEAR),
                                 List.of(YEAR, "firstQuarter"),
                                 Match.LAST,
                                 years("SELECT initiative, year, first_quarter AS \"firstQuarter\" FROM operation_year"))
                         .since("firstQuarter"),
+                new Comparison("operation-year", Set.of(IMPORTED), List.of(YEAR), List.of("decidedBy"), Match.COPY, years("SELECT initiative, year, approved_by AS \"decidedBy\" FROM operation_year"), Reading::unlessErased).since("decidedBy"),
                 // A year has quarters unless an entry says otherwise.
                 new Comparison(
                         "operation-year",
@@ -169,8 +174,7 @@ public class YearRecords implements RecordDeclaration {
                 new Comparison(
                                 "operation-year",
                                 Set.of(
-                                        BEGUN,
-                                        "operation.year-decided",
+                                        BEGUN, IMPORTED, "operation.year-decided",
                                         "operation.year-closed",
                                         "operation.year-ended"),
                                 List.of(YEAR),
@@ -187,7 +191,7 @@ public class YearRecords implements RecordDeclaration {
                 // it stands as those moments say, which no entry has to repeat
                 new Comparison(
                         "operation-year",
-                        Set.of(BEGUN),
+                        Set.of(BEGUN, IMPORTED),
                         List.of(YEAR),
                         List.of(STATUS),
                         Match.COPY,
@@ -201,7 +205,7 @@ public class YearRecords implements RecordDeclaration {
                 // while it goes on, its reports are entries of their own
                 new Comparison(
                                 "operation-year",
-                                Set.of("operation.year-closed", "operation.year-ended"),
+                                Set.of("operation.year-closed", "operation.year-ended", IMPORTED),
                                 List.of(YEAR),
                                 List.of(REPORTED),
                                 Match.COPY,

@@ -23,9 +23,11 @@ import org.hito.project.register.Project;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.ProjectTrail;
 import org.hito.project.register.Projects;
+import org.hito.project.register.ReleaseCondition;
 import org.hito.project.register.Turn;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -45,6 +47,7 @@ public class DecideGate {
     private final Notices notices;
     private final Trail trail;
     private final Clock clock;
+    private final ObjectProvider<ReleaseCondition> conditions;
 
     DecideGate(
             Projects projects,
@@ -57,7 +60,7 @@ public class DecideGate {
             OvertakeConditions overtakeConditions,
             Notices notices,
             Trail trail,
-            Clock clock) {
+            Clock clock, ObjectProvider<ReleaseCondition> conditions) {
         this.projects = projects;
         this.sheets = sheets;
         this.assessments = assessments;
@@ -69,6 +72,7 @@ public class DecideGate {
         this.notices = notices;
         this.trail = trail;
         this.clock = clock;
+        this.conditions = conditions;
     }
 
     /** What is decided, by whom and why. */
@@ -95,6 +99,10 @@ public class DecideGate {
             GateRule rule = rule(project, verdict.person());
             boolean freed = approved && project.approvedAgain();
             Turn turn = project.decide(verdict.outcome(), verdict.until(), mustMet(project), now);
+            // A council's approval is a vote of its own, and a ballot must not fail.
+            if (verdict.person() != null && turn.released().signum() > 0) {
+                conditions.forEach(it -> it.toRelease(project.initiative()).require());
+            }
             if (gate == Gate.G2 && verdict.outcome() == GateOutcome.GO) {
                 results.freeze(project);
             }

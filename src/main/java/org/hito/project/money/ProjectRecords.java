@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.hito.annulment.Annulments;
+import org.hito.audit.Amendable;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Rows;
@@ -64,7 +65,7 @@ class ProjectRecords implements RecordDeclaration {
             "CASE WHEN s.body <> (SELECT i.body FROM council_item i WHERE i.id = s.item) THEN s.body END AS body";
 
     /** Entries that say what a project costs by then. */
-    private static final Set<String> BUDGETED = Set.of(
+    private static final Set<String> BUDGETED = Set.of(ProjectTrail.IMPORTED, 
             "project.proposed",
             "project.idea-revised",
             "project.screened",
@@ -74,13 +75,20 @@ class ProjectRecords implements RecordDeclaration {
             "project.gate-decided");
 
     /** Of these, the ones by which forms tell about criteria. */
-    private static final Set<String> TOLD = Set.of(
+    private static final Set<String> TOLD = Set.of(ProjectTrail.IMPORTED, 
             "project.proposed",
             "project.idea-revised",
             "project.screened",
             "project.formulated",
             "project.progress-reported",
             "project.results-reported");
+
+    private static final Set<String> BEGUN = Set.of("project.proposed", ProjectTrail.IMPORTED);
+    private static final Set<String> DESCRIBED = Set.of("project.proposed", "project.idea-revised", ProjectTrail.IMPORTED);
+    private static final List<String> EARLIER = List.of("earlierGate", "decided", "decidedBy", "minutes");
+
+    /** Makes the comparisons expect no rows of a project whose import was annulled. */
+    private static final Comparison.Amended REMOVALS = new Comparison.Amended(List.of(Amendable.annulledOnly(PROJECT, "project", ProjectTrail.REMOVED)), (event, value) -> value);
 
     private static final List<String> IDEA = List.of("summary", "targetPublic", "intervention", "bottleneck");
 
@@ -91,7 +99,7 @@ class ProjectRecords implements RecordDeclaration {
     private static final String HOLD = GateOutcome.HOLD.name();
     private static final String KILL = GateOutcome.KILL.name();
 
-    private static final Set<String> MOVING = Set.of(
+    private static final Set<String> MOVING = Set.of(ProjectTrail.FINISHED_ELSEWHERE, 
             "project.gate-decided",
             "project.reopened",
             "project.resumed",
@@ -107,7 +115,8 @@ class ProjectRecords implements RecordDeclaration {
             Map.entry("RECYCLE", GO),
             Map.entry("HOLD", HOLD),
             Map.entry("KILL", KILL),
-            Map.entry("project.reopened", GO),
+            Map.entry(ProjectTrail.FINISHED_ELSEWHERE, GO),
+Map.entry("project.reopened", GO),
             Map.entry("project.resumed", GO),
             Map.entry("project.taken-up", GO),
             Map.entry("project.submission-recalled", GO),
@@ -141,7 +150,7 @@ class ProjectRecords implements RecordDeclaration {
                                 "project.expense-annulled",
                                 "/projects/{id}",
                                 PROJECT,
-                                "SELECT id, project AS page FROM project_spending WHERE contribution IS NULL")))
+                                "SELECT id, project AS page FROM project_spending WHERE contribution IS NULL").amendedBy(REMOVALS)))
                         .searchable(Searchable.of(
                                         "expense",
                                         "project_spending it JOIN project p ON p.id = it.project AND "
@@ -183,8 +192,7 @@ class ProjectRecords implements RecordDeclaration {
                                 .matching("it.purpose", Searchable.ORGANISATION)
                                 .noting("o.name")
                                 .visibleIf(scope -> scope.worksIn("it.initiative")))
-                        .events(
-                                "project.before-council",
+                        .events(ProjectTrail.FINISHED_ELSEWHERE, ProjectTrail.IMPORTED, ProjectTrail.REMOVED, "project.before-council",
                                 "project.ended-with-initiative",
                                 "project.formulated",
                                 "project.handed-over",
@@ -219,7 +227,7 @@ class ProjectRecords implements RecordDeclaration {
                                 "gate",
                                 "budget",
                                 "spending"))
-                        .comparedBy(this::comparisons));
+                        .comparedBy(() -> comparisons().stream().map(it -> it.amendedBy(REMOVALS)).toList()));
     }
 
     private PublishedEvents gateEvents() {
@@ -275,15 +283,14 @@ class ProjectRecords implements RecordDeclaration {
                         .since("decidedAt", "decidedBy", "gateRule"),
                 new Comparison(
                         PROJECT,
-                        Set.of("project.stage-entered"),
+                        Set.of("project.stage-entered", ProjectTrail.IMPORTED),
                         List.of(PROJECT),
                         List.of("gate"),
                         LAST,
                         of("SELECT id AS project, initiative, gate FROM project")),
                 new Comparison(
                         PROJECT,
-                        Set.of("project.gate-decided"),
-                        List.of(PROJECT, "gate"),
+                        Set.of("project.gate-decided", ProjectTrail.FINISHED_ELSEWHERE), List.of(PROJECT, "gate"),
                         List.of("decision"),
                         COPY,
                         of(
@@ -325,7 +332,7 @@ class ProjectRecords implements RecordDeclaration {
                         .alwaysEntered(),
                 new Comparison(
                                 PROJECT,
-                                Set.of("project.proposed", "project.idea-revised"),
+                                DESCRIBED,
                                 List.of(PROJECT),
                                 List.of("name"),
                                 COPY,
@@ -333,7 +340,7 @@ class ProjectRecords implements RecordDeclaration {
                         .since("name"),
                 new Comparison(
                                 PROJECT,
-                                Set.of("project.proposed", "project.idea-revised"),
+                                DESCRIBED,
                                 List.of(PROJECT),
                                 IDEA,
                                 COPY,
@@ -380,14 +387,14 @@ class ProjectRecords implements RecordDeclaration {
                         .since(WORK.toArray(String[]::new)),
                 new Comparison(
                         PROJECT,
-                        Set.of("project.proposed"),
+                        BEGUN,
                         List.of(PROJECT),
                         List.of("reference", "kind"),
                         COPY,
                         of("SELECT id AS project, initiative, reference, kind FROM project")),
                 new Comparison(
                                 PROJECT,
-                                Set.of("project.proposed"),
+                                BEGUN,
                                 List.of(PROJECT),
                                 List.of(AUTHOR, "proposedAt", GROUP),
                                 COPY,
@@ -397,6 +404,11 @@ class ProjectRecords implements RecordDeclaration {
                                         FROM project
                                         """))
                         .since("proposedAt", GROUP),
+                new Comparison(PROJECT, Set.of(ProjectTrail.IMPORTED), List.of(PROJECT), EARLIER, COPY, of(
+                                """
+                                SELECT id AS project, initiative, earlier_gate AS "earlierGate", earlier_decided_on AS decided,
+                                  earlier_decided_by AS "decidedBy", earlier_minutes AS minutes FROM project
+                                """), Reading::unlessErased).since(EARLIER.toArray(String[]::new)),
                 new Comparison(
                                 PROJECT,
                                 Set.of("project.formulated"),

@@ -1,5 +1,6 @@
 package org.hito.project.paper;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -10,6 +11,7 @@ import org.hito.finance.contribution.ContributionStatus;
 import org.hito.organisation.register.ActorKind;
 import org.hito.project.register.BudgetPart;
 import org.hito.project.register.Deliverable;
+import org.hito.project.register.EarlierGates;
 import org.hito.project.register.ExpectedResult;
 import org.hito.project.register.Gate;
 import org.hito.project.register.GateOutcome;
@@ -43,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param decider who decides at its gates now; null once it has ended, and on a sheet
  * @param may what the reader may do now: {@code decide-gate}; null on a sheet
  * @param again whether a gate has sent it back to this stage
+ * @param earlierGates present only if it passed gates before it was imported
  */
 public record ProjectView(
         UUID id,
@@ -85,7 +88,7 @@ public record ProjectView(
         List<Given> contributions,
         List<Decision> decisions,
         @Nullable Decider decider,
-        @Nullable List<String> may) {
+        @Nullable List<String> may, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable EarlierGates earlierGates) {
 
     /** Names of those who decide at its gates; on a sheet and once it has ended, of the director. */
     public List<String> deciders() {

@@ -174,9 +174,8 @@ public class ReadProject {
                 decided.stream()
                         .map(it -> decision(it, project, known, made, standIns))
                         .toList(),
-                decider,
-                may);
-    }
+                decider, may, project.earlier());
+}
 
     private static Set<UUID> named(
             Project project,

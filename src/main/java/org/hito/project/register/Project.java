@@ -45,6 +45,9 @@ public class Project {
     @Embedded.Empty
     private Course course;
 
+    @Embedded.Nullable(prefix = "earlier_")
+    private final @Nullable EarlierGates earlier;
+
     @MappedCollection(idColumn = "project", keyColumn = "position")
     private List<BudgetPart> parts;
 
@@ -75,8 +78,7 @@ public class Project {
             Idea idea,
             UUID proposer,
             Instant proposedAt,
-            Course course,
-            List<BudgetPart> parts,
+            Course course, @Nullable EarlierGates earlier, List<BudgetPart> parts,
             List<ExpectedResult> results,
             List<Deliverable> deliverables,
             List<Partner> partners,
@@ -91,6 +93,7 @@ public class Project {
         this.proposer = proposer;
         this.proposedAt = proposedAt;
         this.course = course;
+this.earlier = earlier;
         this.parts = List.copyOf(parts);
         this.results = List.copyOf(results);
         this.deliverables = List.copyOf(deliverables);
@@ -109,7 +112,7 @@ public class Project {
                 proposal.idea(),
                 proposer,
                 at,
-                Course.BEGINNING,
+                Course.BEGINNING, null,
                 proposal.parts(),
                 proposal.results(),
                 List.of(),
@@ -117,6 +120,20 @@ public class Project {
                 List.of(),
                 List.of(),
                 null);
+    }
+
+    /** A project that began elsewhere. It is at the gate after the last one that it passed, or at G4 if it passed them all. */
+    static Project imported(Proposal proposal, @Nullable EarlierGates earlier, List<Deliverable> deliverables, String reference, UUID importer, Instant begun) {
+        Gate gate = earlier == null ? Gate.G0 : earlier.gate() == Gate.G4 ? Gate.G4 : earlier.gate().after();
+        return new Project(UUID.randomUUID(), reference, proposal.initiative(), null, proposal.idea(), importer, begun, Course.BEGINNING.at(gate), earlier, proposal.parts(), proposal.results(), deliverables, List.of(), List.of(), List.of(), null);
+    }
+
+    /** Closes an imported project that passed its last gate elsewhere. */
+    public void finishedElsewhere(Instant at) {
+        if (earlier == null || earlier.gate() != Gate.G4) {
+            throw new IllegalStateException("Project " + reference + " did not pass G4 before its import");
+        }
+        course = course.closed(at);
     }
 
     /** The idea as it stands after it was sent back. */
@@ -300,7 +317,12 @@ public class Project {
         return idea.name();
     }
 
-    public UUID proposer() {
+    /** Null unless it passed gates before it was imported. */
+public @Nullable EarlierGates earlier() {
+return earlier;
+}
+
+public UUID proposer() {
         return proposer;
     }
 

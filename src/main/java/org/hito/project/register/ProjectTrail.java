@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
 public final class ProjectTrail {
 
     public static final String RELEASED_AT = "releasedAt";
+    public static final String IMPORTED = "project.imported";
+    public static final String FINISHED_ELSEWHERE = "project.finished-elsewhere";
+    public static final String REMOVED = "project.import-reversed";
 
     private ProjectTrail() {}
 

@@ -95,9 +95,16 @@ public class Projects implements ProjectNames {
     }
 
     public Project add(Proposal proposal, UUID proposer) {
-        Instant now = clock.instant();
-        String reference = "PR-%d-%03d".formatted(now.atZone(ZoneOffset.UTC).getYear(), repository.nextReference());
-        return repository.save(Project.proposed(proposal, reference, proposer, now));
+        return repository.save(Project.proposed(proposal, nextReference(), proposer, clock.instant()));
+    }
+
+    /** Stores a project that began elsewhere. The caller writes the audit entry. */
+    public Project addImported(Proposal proposal, @Nullable EarlierGates earlier, List<Deliverable> deliverables, UUID importer, Instant begun) {
+        return repository.save(Project.imported(proposal, earlier, deliverables, nextReference(), importer, begun));
+    }
+
+    private String nextReference() {
+        return "PR-%d-%03d".formatted(clock.instant().atZone(ZoneOffset.UTC).getYear(), repository.nextReference());
     }
 
     /** Locks the project's row, changes it and stores it; refused while its initiative rests. */

@@ -3,6 +3,7 @@ package org.hito.project.register;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
@@ -81,7 +82,7 @@ class WholeProjects {
                 IDEA.mapRow(row, n),
                 it.proposer(),
                 it.proposedAt(),
-                COURSE.mapRow(row, n),
+                COURSE.mapRow(row, n), earlier(row),
                 it.parts(),
                 it.results(),
                 it.deliverables(),
@@ -89,5 +90,10 @@ class WholeProjects {
                 it.contributions(),
                 it.stops(),
                 it.version());
+    }
+
+    private static @Nullable EarlierGates earlier(ResultSet row) throws SQLException {
+        String gate = row.getString("earlier_gate");
+        return gate == null ? null : new EarlierGates(Gate.valueOf(gate), row.getObject("earlier_decided_on", LocalDate.class), row.getString("earlier_decided_by"), row.getString("earlier_minutes"));
     }
 }

@@ -63,7 +63,7 @@ class IndicatorRegister {
     @Bean
     RowCorrections indicatorCorrectionRegister(Registers registers) {
         return registers
-                .corrections("indicator")
+                .corrections(Indicator.TYPE)
                 .titledBy("it.name")
                 .shownOn("/indicators/{it.id}")
                 .listedOn("/initiatives/{it.initiative}/results")

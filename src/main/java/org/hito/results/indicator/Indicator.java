@@ -29,6 +29,10 @@ public record Indicator(
         Instant definedAt,
         List<Series> series) {
 
+    /** The record type in the API. */
+    public static final String TYPE = "indicator";
+
+
     public Series running() {
         return series.get(series.size() - 1);
     }

@@ -42,6 +42,10 @@ public class FirmValues implements ImportReversal {
                 .list();
     }
 
+    public boolean exist(UUID indicator) {
+        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM results_firm_value WHERE indicator = ?)").param(indicator).query(Boolean.class).single();
+    }
+
     /** Years of which there are any, newest first. */
     public List<Integer> years(UUID initiative) {
         return jdbc.sql(

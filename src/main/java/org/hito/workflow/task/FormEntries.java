@@ -110,11 +110,16 @@ public class FormEntries implements GivenAnswers {
      * been. They belong to no phase.
      */
     public void bring(UUID initiative, DeployedForm form, ObjectNode data, UUID author, Instant at) {
+        bring(initiative, BROUGHT, form, data, author, at);
+    }
+
+    /** The same for answers that belong to the dossier of the phase with this process. */
+    public void bring(UUID initiative, String partOf, DeployedForm form, ObjectNode data, UUID author, Instant at) {
         UUID id = UUID.randomUUID();
         jdbc.sql(
                         """
-                        INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+                        INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, part_of)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .params(
                         id,
@@ -129,10 +134,11 @@ public class FormEntries implements GivenAnswers {
                         data.toString(),
                         author,
                         Timestamp.from(at))
-                .update();
-    }
+.param(partOf.equals(BROUGHT) ? null : partOf)
+.update();
+}
 
-    /** What a task was completed with. */
+/** What a task was completed with. */
     public Optional<FormEntry> ofTask(String task) {
         return jdbc.sql("SELECT * FROM inbox_entry WHERE task = ? AND grounds IS NULL")
                 .param(task)

@@ -9,7 +9,7 @@ import org.hito.finance.MoneyScene;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /** An indicator with the wrong name, unit, direction, owner and targets. */
-class IndicatorSample implements RecordSample {
+public class IndicatorSample implements RecordSample {
 
     @Override
     public String type() {
@@ -38,7 +38,7 @@ class IndicatorSample implements RecordSample {
     }
 
     /** An indicator with a baseline of 10, a past target of 12 and a future one of 20. Returns its id. */
-    static String define(MoneyScene scene, String name) {
+    public static String define(MoneyScene scene, String name) {
         Map<String, Object> data = new HashMap<>(Map.of(
                 "subject", "INITIATIVE",
                 "name", name,

@@ -1,5 +1,6 @@
 package org.hito.creation.arrival.web;
 
+import java.util.List;
 import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.council.round.RoundList;
@@ -7,8 +8,10 @@ import org.hito.creation.arrival.Arrival;
 import org.hito.creation.arrival.ArrivalRegister;
 import org.hito.creation.arrival.ArrivalSubject;
 import org.hito.creation.arrival.AskToConfirm;
+import org.hito.creation.arrival.ContinuePhase;
 import org.hito.creation.arrival.CorrectArrival;
 import org.hito.creation.arrival.NotBroughtIn;
+import org.hito.creation.arrival.PastImports;
 import org.hito.creation.arrival.RecordMinutes;
 import org.hito.document.Documents;
 import org.hito.identity.People;
@@ -38,6 +41,7 @@ class ArrivalPages {
     private final Documents documents;
     private final People people;
     private final Commands commands;
+    private final PastImports imports;
 
     ArrivalPages(
             ArrivalRegister arrivals,
@@ -47,7 +51,7 @@ class ArrivalPages {
             RoundList rounds,
             Documents documents,
             People people,
-            Commands commands) {
+            Commands commands, PastImports imports) {
         this.arrivals = arrivals;
         this.ask = ask;
         this.access = access;
@@ -56,6 +60,7 @@ class ArrivalPages {
         this.documents = documents;
         this.people = people;
         this.commands = commands;
+        this.imports = imports;
     }
 
     @GetMapping
@@ -89,6 +94,9 @@ class ArrivalPages {
         model.addAttribute("corrects", commands.permits(CorrectArrival.class, subject));
         model.addAttribute(
                 "late", arrival.confirmation() == Arrival.Confirmation.OPEN && ask.council(initiative) != null);
+        model.addAttribute("attachesStudy", commands.permits(ContinuePhase.class, subject));
+        model.addAttribute("pastImports", access.sight(initiative) == Sight.ADVISER ? List.of() : imports.of(initiative.id()).stream().filter(it -> !it.summary().isEmpty()).toList());
+        model.addAttribute("imports", access.permission(initiative, TeamRole.DIRECTOR).and(initiative.status().work()).isGranted());
         model.addAttribute("asks", commands.permits(AskToConfirm.class, subject));
         return "creation/arrival";
     }

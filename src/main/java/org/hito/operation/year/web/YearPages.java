@@ -12,6 +12,7 @@ import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.operation.plan.YearActions;
 import org.hito.operation.year.AddAction;
+import org.hito.operation.year.ImportedPlans;
 import org.hito.operation.year.PlannedAction;
 import org.hito.operation.year.ReadYear;
 import org.hito.operation.year.TellAction;
@@ -45,6 +46,7 @@ class YearPages {
     private final YearActions actions;
     private final Initiatives initiatives;
     private final Commands commands;
+    private final ImportedPlans importedPlans;
 
     YearPages(
             VisibleYears years,
@@ -54,7 +56,7 @@ class YearPages {
             InitiativeFrames frames,
             YearActions actions,
             Initiatives initiatives,
-            Commands commands) {
+            Commands commands, ImportedPlans importedPlans) {
         this.years = years;
         this.read = read;
         this.indicators = indicators;
@@ -63,6 +65,7 @@ class YearPages {
         this.actions = actions;
         this.initiatives = initiatives;
         this.commands = commands;
+        this.importedPlans = importedPlans;
     }
 
     @GetMapping("/initiatives/{id}/years")
@@ -86,6 +89,7 @@ class YearPages {
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("all", all);
         model.addAttribute("year", year);
+model.addAttribute("approver", importedPlans.approver(year).orElse(null));
         YearView view = read.of(year);
         model.addAttribute("view", view);
         List<ReadIndicator> measured = year.status() == YearStatus.CLOSED ? List.of() : indicators.of(initiative);

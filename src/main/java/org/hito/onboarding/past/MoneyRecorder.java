@@ -1,0 +1,134 @@
+package org.hito.onboarding.past;
+
+import java.time.LocalDate;
+import java.time.temporal.TemporalAdjusters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.annulment.batch.ImportItem;
+import org.hito.finance.accounting.AccountingReport;
+import org.hito.finance.accounting.LedgerSheets;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.ContributionSource;
+import org.hito.finance.contribution.Contributions;
+import org.hito.finance.contribution.InKind;
+import org.hito.finance.contribution.RecordContribution;
+import org.hito.finance.contribution.RecordContributionForm;
+import org.hito.finance.contribution.Valuation;
+import org.hito.finance.ledger.Spendings;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.project.register.Projects;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Vocabulary;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.hito.workflow.task.FormCommands;
+import org.springframework.context.MessageSource;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Records the sheets of pledges and of receipts and expenses, with the commands that a person would use. */
+@Component
+class MoneyRecorder {
+
+    private static final List<String> CURRENCIES = List.of(Spendings.CURRENCY, "USD", "EUR");
+
+    private final FormCommands commands;
+    private final Contributions contributions;
+    private final ActorRegister actors;
+    private final Projects projects;
+    private final LedgerSheets ledger;
+    private final MessageSource texts;
+
+    MoneyRecorder(FormCommands commands, Contributions contributions, ActorRegister actors, Projects projects, LedgerSheets ledger, MessageSource texts) {
+        this.commands = commands;
+        this.contributions = contributions;
+        this.actors = actors;
+        this.projects = projects;
+        this.ledger = ledger;
+        this.texts = texts;
+    }
+
+    void recordPledges(PastWorkbook workbook) {
+        UUID initiative = workbook.initiative().id();
+        List<Contribution> stored = new ArrayList<>(contributions.of(initiative));
+        Vocabulary<UUID> known = new Vocabulary<>();
+        projects.names(initiative).forEach((id, name) -> known.add(id, List.of(name)));
+        Vocabulary<String> currencies = new Vocabulary<>();
+        CURRENCIES.forEach(it -> currencies.add(it, Vocabulary.words(texts, "past.currency." + it)));
+
+        for (PastRow row : workbook.rows(PastSheet.PLEDGES)) {
+            ObjectNode form = read(row, known, currencies, workbook).put("initiative", initiative.toString());
+            Optional<Contribution> same = stored.stream().filter(it -> row.isValid() && isSame(it, form)).findFirst();
+            if (same.isPresent()) {
+                stored.remove(same.get());
+                row.note("ALREADY_STORED", "contributor");
+            } else {
+                workbook.record(row, () -> commands.submit(RecordContribution.class, initiative, form))
+                        .ifPresent(it -> workbook.add(List.of(ImportItem.created(Contribution.TYPE, it.id()))));
+            }
+        }
+    }
+
+    private boolean isSame(Contribution stored, ObjectNode form) {
+        return stored.amount().compareTo(form.path("amount").decimalValue()) == 0
+                && stored.currency().equals(form.path("currency").asString())
+                && stored.day().toString().equals(form.path("pledgedOn").asString())
+                && Objects.toString(stored.project(), RecordContributionForm.NO_PROJECT).equals(form.path("project").asString())
+                && actors.meant(stored.initiative(), form.path("contributor").asString()).filter(stored.organisation()::equals).isPresent();
+    }
+
+    private static ObjectNode read(PastRow row, Vocabulary<UUID> projects, Vocabulary<String> currencies, PastWorkbook workbook) {
+        String currency = named(row, "currency", currencies, "past.problem.currency").orElse(Spendings.CURRENCY);
+        ObjectNode form = JsonNodeFactory.instance.objectNode()
+                .put("contributor", row.text("contributor"))
+                .put("currency", currency)
+                .put("project", named(row, "project", projects, "past.problem.unknown-project").map(UUID::toString).orElse(RecordContributionForm.NO_PROJECT))
+                .put("signed", row.yes("signed"))
+                .put("form", "CASH");
+        row.choice("source", ContributionSource.class).ifPresent(it -> form.put("source", it.name()));
+        row.amount("amount", currency).ifPresent(it -> form.put("amount", it));
+        row.choice("inKind", InKind.class).ifPresent(it -> form.put("form", "IN_KIND")
+                .put("inKind", it.name())
+                .put("quantity", 1)
+                .put("unit", workbook.format(Message.of("past.default-unit")))
+                .put("valuation", Valuation.AGREED.name()));
+        Optional<LocalDate> due = row.day("due");
+        String purpose = row.text("purpose");
+        row.firstDay("pledgedOn").ifPresent(day -> {
+            if (due.isEmpty()) {
+                row.note("DUE_AT_YEAR_END", "due");
+            }
+            form.put("pledgedOn", day.toString())
+                    .put("due", due.orElse(day.with(TemporalAdjusters.lastDayOfYear())).toString())
+                    .put("purpose", purpose.isEmpty() ? workbook.format(Message.of("past.default-purpose", day.getYear())) : purpose);
+        });
+        return form;
+    }
+
+    /** Empty if the cell is. */
+    private static <T> Optional<T> named(PastRow row, String key, Vocabulary<T> known, String problem) {
+        String written = row.text(key);
+        T found = known.find(written);
+        return found != null || written.isEmpty() ? Optional.ofNullable(found) : row.fault(key, Message.of(problem, written));
+    }
+
+    /** A row that differs from a stored entry is left out, as in an accounting import. */
+    void recordEntries(MappedSheet sheet, PastWorkbook workbook, ImportProgress.Task progress) {
+        String name = sheet.sheet().name();
+        LedgerSheets.Result result = ledger.record(workbook.initiative().id(), sheet, progress);
+        workbook.add(result.items());
+        result.remarks().forEach(it -> workbook.findings().remark(it.inSheet(name)));
+        for (AccountingReport.ReportedRow row : result.rows()) {
+            switch (row.outcome()) {
+                case NEW -> row.doubts().forEach(it -> workbook.warn(it.code(), name, row.row(), Message.text(it.text())));
+                case RECORDED -> workbook.findings().note("ALREADY_STORED", name, "", row.row());
+                case DIFFERENT -> workbook.findings().note("DIFFERS_FROM_LEDGER", name, "", row.row());
+                case REFUSED, INVALID -> workbook.findings().fault(name, row.row(), "", Message.text(String.valueOf(row.problem())), "");
+            }
+        }
+    }
+}

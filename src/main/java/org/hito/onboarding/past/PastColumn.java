@@ -1,0 +1,40 @@
+package org.hito.onboarding.past;
+
+import java.util.List;
+import org.hito.spreadsheet.mapping.ImportField;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A column of a {@link PastSheet}.
+ *
+ * @param key permanent, because answers name it. Where a form records the row, it is the key of the form's field
+ * @param required whether every row needs a value. For a choice, one answer for all rows may replace the column
+ * @param choices the type of a choice, or null
+ */
+public record PastColumn(String key, ImportField.Type type, boolean required, int maxLength, @Nullable Class<? extends Enum<?>> choices) {
+
+    static PastColumn text(String key, int maxLength) {
+        return new PastColumn(key, ImportField.Type.TEXT, false, maxLength, null);
+    }
+
+    static PastColumn number(String key) {
+        return new PastColumn(key, ImportField.Type.NUMBER, false, 0, null);
+    }
+
+    static PastColumn date(String key) {
+        return new PastColumn(key, ImportField.Type.DATE, false, 0, null);
+    }
+
+    static PastColumn choice(String key, Class<? extends Enum<?>> choices) {
+        return new PastColumn(key, ImportField.Type.TEXT, false, 0, choices);
+    }
+
+    PastColumn asRequired() {
+        return new PastColumn(key, type, true, maxLength, choices);
+    }
+
+    /** Empty unless it is a choice. */
+    public List<Enum<?>> options() {
+        return choices == null ? List.of() : List.<Enum<?>>of(choices.getEnumConstants());
+    }
+}

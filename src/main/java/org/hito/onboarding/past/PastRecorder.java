@@ -1,0 +1,60 @@
+package org.hito.onboarding.past;
+
+import java.time.LocalDate;
+import java.util.List;
+import org.hito.finance.accounting.LedgerSheets;
+import org.hito.initiative.Initiative;
+import org.hito.project.register.Project;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Records the sheets of an initiative's past, each after those that it refers to. */
+@Component
+public class PastRecorder {
+
+    private final ProjectRecorder projects;
+    private final IndicatorRecorder indicators;
+    private final MeasurementRecorder measurements;
+    private final PlanRecorder plans;
+    private final MoneyRecorder money;
+    private final LedgerSheets ledger;
+    private final PastWorkbook.Services services;
+
+    PastRecorder(ProjectRecorder projects, IndicatorRecorder indicators, MeasurementRecorder measurements, PlanRecorder plans, MoneyRecorder money, LedgerSheets ledger, PastWorkbook.Services services) {
+        this.projects = projects;
+        this.indicators = indicators;
+        this.measurements = measurements;
+        this.plans = plans;
+        this.money = money;
+        this.ledger = ledger;
+        this.services = services;
+    }
+
+    public PastSchema schema() {
+        return new PastSchema(ledger.schema(), services.texts());
+    }
+
+    /**
+     * It goes on after an error, so that one run finds them all. The caller then rolls the transaction back.
+     *
+     * @param arrivedOn earlier decisions must be dated before this day
+     */
+    @Transactional(propagation = Propagation.MANDATORY)
+    public PastWorkbook record(Initiative initiative, LocalDate arrivedOn, List<MappedSheet> all, PastFindings findings, ImportProgress.Task progress) {
+        PastSchema schema = schema();
+        List<MappedSheet> sheets = all.stream().filter(it -> schema.holds(it) && !it.sheet().lines().isEmpty()).toList();
+        progress.expect(sheets.stream().mapToInt(it -> it.sheet().lines().size()).sum());
+        PastWorkbook workbook = new PastWorkbook(initiative, arrivedOn, sheets, findings, progress, services);
+        List<Project> added = projects.record(workbook);
+        indicators.record(workbook);
+        measurements.record(workbook);
+        plans.record(workbook);
+        money.recordPledges(workbook);
+        sheets.stream().filter(schema::isLedger).forEach(it -> money.recordEntries(it, workbook, progress));
+        projects.resume(added);
+        return workbook;
+    }
+}

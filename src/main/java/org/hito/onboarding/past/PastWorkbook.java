@@ -1,0 +1,139 @@
+package org.hito.onboarding.past;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.hito.annulment.batch.ImportItem;
+import org.hito.initiative.Initiative;
+import org.hito.platform.Doubts;
+import org.hito.platform.InvalidData;
+import org.hito.platform.ProblemException;
+import org.hito.platform.Savepoints;
+import org.hito.platform.TooLarge;
+import org.hito.platform.web.Moments;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.mapping.Vocabulary;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** One run over the sheets of a workbook: where they go, and what has been recorded so far. */
+public final class PastWorkbook {
+
+    /** Rows of one sheet. Each is recorded by itself, in the preview too. */
+    static final int MAX_ROWS = 2_000;
+
+    /** The services that every run shares. */
+    @Component
+    record Services(Savepoints savepoints, Moments moments, MessageSource texts) {}
+
+    private final Initiative initiative;
+    private final LocalDate arrivedOn;
+    private final List<MappedSheet> sheets;
+    private final PastFindings findings;
+    private final ImportProgress.Task progress;
+    private final Services services;
+    private final Map<Class<?>, Vocabulary<?>> vocabularies = new HashMap<>();
+    private final List<ImportItem> items = new ArrayList<>();
+    private final List<String> decisions = new ArrayList<>();
+
+    PastWorkbook(Initiative initiative, LocalDate arrivedOn, List<MappedSheet> sheets, PastFindings findings, ImportProgress.Task progress, Services services) {
+        this.initiative = initiative;
+        this.arrivedOn = arrivedOn;
+        this.sheets = sheets;
+        this.findings = findings;
+        this.progress = progress;
+        this.services = services;
+    }
+
+    /** What was recorded, each record after those that it depends on. */
+    public List<ImportItem> items() {
+        return List.copyOf(items);
+    }
+
+    /** A line for each earlier decision that the council must confirm. */
+    public List<String> decisions() {
+        return List.copyOf(decisions);
+    }
+
+    Initiative initiative() {
+        return initiative;
+    }
+
+    LocalDate arrivedOn() {
+        return arrivedOn;
+    }
+
+    PastFindings findings() {
+        return findings;
+    }
+
+    /** The rows of all sheets of this kind. */
+    List<PastRow> rows(PastSheet kind) {
+        List<PastRow> rows = new ArrayList<>();
+        for (MappedSheet sheet : sheets) {
+            if (!sheet.target().key().equals(kind.key())) {
+                continue;
+            }
+            if (sheet.sheet().lines().size() > MAX_ROWS) {
+                throw new TooLarge("problem.past-rows", sheet.sheet().name(), MAX_ROWS);
+            }
+            sheet.sheet().lines().forEach(it -> rows.add(new PastRow(kind, sheet, it, this)));
+        }
+        return rows;
+    }
+
+    /** Runs the step if the row is valid. Its refusals and doubts are reported at that row. */
+    <T> Optional<T> record(PastRow row, Supplier<T> step) {
+        progress.advance(1);
+        if (!row.isValid()) {
+            return Optional.empty();
+        }
+        try {
+            T result = services.savepoints().run(step);
+            Doubts.take().forEach(it -> row.warn(it.code(), Message.text(it.text())));
+            return Optional.of(result);
+        } catch (InvalidData invalid) {
+            invalid.errors().forEach(row::fault);
+        } catch (ProblemException refusal) {
+            row.fault("", Message.text(services.texts().getMessage(refusal.messageKey(), refusal.args(), LocaleContextHolder.getLocale())));
+        }
+        Doubts.take();
+        return Optional.empty();
+    }
+
+    void add(List<ImportItem> recorded) {
+        items.addAll(recorded);
+    }
+
+    /** @param arguments dates are formatted for the reader */
+    void decided(String messageKey, Object... arguments) {
+        Object[] shown = Stream.of(arguments).map(it -> it instanceof LocalDate day ? format(day) : it).toArray();
+        decisions.add(format(Message.of(messageKey, shown)));
+    }
+
+    void warn(String code, String sheet, int row, Message text) {
+        findings.remark(Remark.of(code, Message.of("past.in-row", row, text)).inSheet(sheet).inRows(List.of(row)));
+    }
+
+    String format(LocalDate day) {
+        return services.moments().day(day);
+    }
+
+    String format(Message message) {
+        return message.in(services.texts());
+    }
+
+    @SuppressWarnings("unchecked")
+    <E extends Enum<E>> Vocabulary<E> vocabulary(Class<E> type) {
+        return (Vocabulary<E>) vocabularies.computeIfAbsent(type, it -> Vocabulary.of(services.texts(), type));
+    }
+}

@@ -1,0 +1,98 @@
+package org.hito.onboarding.workbook;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.initiative.Phase;
+import org.hito.platform.CommunityCalendar;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The invented initiative of the template. People write below it and forget it: what is left of it is nobody's. */
+@Component
+class ArrivalExample {
+
+    private static final String FILE = "arrival/example.json";
+
+    /** Rows of the template that earlier releases handed out. */
+    private static final String EARLIER = "arrival/earlier-example.json";
+
+    private static final String INVENTED = "ejemplo";
+    private static final int MONTHS_A_PHASE = 3;
+
+    private final CommunityCalendar calendar;
+    private final ObjectNode told;
+    private final ObjectNode earlier;
+    private final Set<String> invented = new HashSet<>();
+
+    ArrivalExample(CommunityCalendar calendar, JsonMapper json) {
+        this.calendar = calendar;
+        this.told = load(json, FILE);
+        this.earlier = load(json, EARLIER);
+        gather(told);
+        gather(earlier);
+    }
+
+    private static ObjectNode load(JsonMapper json, String resource) {
+        try (InputStream file = new ClassPathResource(resource).getInputStream()) {
+            return (ObjectNode) json.readTree(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void gather(JsonNode from) {
+        if (from.isString() && from.stringValue().toLowerCase(Locale.ROOT).contains(INVENTED)) {
+            invented.add(from.stringValue());
+        }
+        from.valueStream().forEach(this::gather);
+    }
+
+    /** The milestones ahead lie ahead whenever it is asked for. */
+    ObjectNode today() {
+        ObjectNode example = told.deepCopy();
+        LocalDate day = calendar.today();
+        for (Phase phase : List.of(Phase.STRUCTURING, Phase.IMPLEMENTATION)) {
+            day = day.plusMonths(MONTHS_A_PHASE);
+            example.put("planned" + phase.milestone(), day.toString());
+        }
+        return example;
+    }
+
+    /** Whether somebody tries the template as it is. */
+    boolean isTried(List<String> cells) {
+        return cells.stream().anyMatch(told.path("name").stringValue()::equals);
+    }
+
+    /** Whether a cell names somebody or something that there is in the example only. */
+    boolean invented(String cell) {
+        return invented.contains(cell);
+    }
+
+    /** Whether a row stands in the example, word for word. */
+    boolean untouched(SheetPart part, List<CellAnswer> row) {
+        Map<String, List<String>> answers = row.stream()
+                .filter(CellAnswer::filled)
+                .collect(Collectors.toMap(it -> it.source().field().key(), CellAnswer::values));
+        return Stream.of(told, earlier)
+                .flatMap(it -> it.path(part.list()).valueStream())
+                .anyMatch(it -> answers.equals(parameters(it)));
+    }
+
+    private static Map<String, List<String>> parameters(JsonNode row) {
+        return row.propertyStream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, it -> List.of(it.getValue().asString(""))));
+    }
+}

@@ -1,0 +1,186 @@
+package org.hito.onboarding.workbook;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.creation.arrival.BringInInitiativeStart;
+import org.hito.creation.arrival.KnownNames;
+import org.hito.form.FormDocuments;
+import org.hito.form.FormSchema;
+import org.hito.form.FormValue;
+import org.hito.form.FormValues;
+import org.hito.initiative.Initiative;
+import org.hito.onboarding.past.PastRecorder;
+import org.hito.platform.BadInput;
+import org.hito.spreadsheet.mapping.ImportSchema;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.hito.spreadsheet.upload.Importer;
+import org.hito.spreadsheet.upload.Upload;
+import org.hito.spreadsheet.upload.UploadStore;
+import org.hito.spreadsheet.value.ValueText;
+import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.FormTextSource;
+import org.hito.workflow.task.StartDrafts;
+import org.hito.workflow.task.TaskForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/**
+ * Connects the workbook of an existing initiative, or one file for each sheet, to the common import flow. The scope is null for an
+ * initiative that the workbook brings in, and otherwise the initiative that receives more of its past.
+ */
+@Component
+public class InitiativeImporter implements Importer {
+
+    private final BringInInitiativeStart start;
+    private final KnownNames known;
+    private final ArrivalExample example;
+    private final FormCommands forms;
+    private final FormTextSource formTexts;
+    private final StartDrafts drafts;
+    private final UploadStore uploads;
+    private final MessageSource texts;
+    private final PastRecorder past;
+    private final PastAccess access;
+
+    InitiativeImporter(
+            BringInInitiativeStart start,
+            KnownNames known,
+            ArrivalExample example,
+            FormCommands forms,
+            FormTextSource formTexts,
+            StartDrafts drafts,
+            UploadStore uploads,
+            MessageSource texts, PastRecorder past, PastAccess access) {
+        this.start = start;
+        this.known = known;
+        this.example = example;
+        this.forms = forms;
+        this.formTexts = formTexts;
+        this.drafts = drafts;
+        this.uploads = uploads;
+        this.texts = texts;
+        this.past = past;
+        this.access = access;
+    }
+
+    @Override
+    public String name() {
+        return "initiative";
+    }
+
+    @Override
+    public ImportSchema authorisedSchema(@Nullable UUID scope) {
+        if (scope != null) {
+            access.importable(scope);
+        }
+        return schema(scope == null ? WorkbookSchema.Scope.BOTH : WorkbookSchema.Scope.PAST);
+    }
+
+    /** Only the sheets that fill the form. */
+    public ImportSchema authorisedFormSchema() {
+        return schema(WorkbookSchema.Scope.FORM);
+    }
+
+    private WorkbookSchema schema(WorkbookSchema.Scope scope) {
+        TaskForms.Handed form = forms.form(BringInInitiativeStart.class, null);
+        FormSchema spanish = form.form().schema();
+        FormSchema english = spanish.localised(formTexts.of(form.form(), Locale.ENGLISH));
+        return new WorkbookSchema(new InitiativeSchema(form, new FormVocabulary(List.of(spanish, english), texts), texts), past.schema(), scope);
+    }
+
+    @Override
+    public String uploadPath(@Nullable UUID scope) {
+        return scope == null ? "/initiatives/brought-in/file" : PastAccess.uploadPath(scope);
+    }
+
+    @Override
+    public String preview(Upload upload, ImportProgress.Task progress) {
+        return previewPath(upload.id());
+    }
+
+    public static String previewPath(UUID upload) {
+        return "/imports/initiative/" + upload;
+    }
+
+    /** The answers to the form. The sheets of the past are not read. */
+    public ReadSheets read(Mapping mapping) {
+        WorkbookReport report = report(mapping);
+        ObjectNode data = answers(mapping, report);
+        known.otherNames(data).forEach(it -> report.warn("TAX_ID_OF_OTHER_NAME", it));
+        return report.result(data);
+    }
+
+    WorkbookReport report(Mapping mapping) {
+        if (mapping.sheets().isEmpty()) {
+            throw new BadInput("problem.arrival-sheet-unknown");
+        }
+        return new WorkbookReport(mapping, texts);
+    }
+
+    ObjectNode answers(Mapping mapping, WorkbookReport report) {
+        InitiativeSchema schema = schema(mapping);
+        WorkbookAnswers answers = new WorkbookAnswers(((WorkbookSchema) mapping.schema()).formSheets(mapping), schema, example, report);
+        ObjectNode data = answers.read();
+        answers.locate(start.errors(schema.form(), data), texts);
+        return data;
+    }
+
+    /** Brings the initiative in with valid answers, after warning of doubtful names. The council is not asked yet. */
+    Initiative bringIn(Mapping mapping, ObjectNode data, WorkbookReport report) {
+        known.warnings(data).forEach(it -> report.warn("DOUBTFUL_NAME", it));
+        return start.create(forms.input(schema(mapping).form(), data, null));
+    }
+
+    /** Whether the form can take all that the upload holds. */
+    public boolean fitsForm(Upload upload) {
+        Mapping mapping = upload.mapping();
+        return upload.scope() == null && ((WorkbookSchema) mapping.schema()).formSheets(mapping).equals(mapping.sheets());
+    }
+
+    /** Valid answers as the preview shows them. */
+    public List<FormValue> values(Mapping mapping, ObjectNode data) {
+        Locale locale = LocaleContextHolder.getLocale();
+        ObjectNode shown = data.deepCopy();
+        printNumbers(shown, locale);
+        return FormValues.of(schema(mapping).form().schema(), shown, FormDocuments.NONE, texts, locale);
+    }
+
+    /** The usual format would print 6164 as "6.164", which looks like the cell that may have been misread. */
+    private static void printNumbers(JsonNode node, Locale locale) {
+        node.forEach(it -> printNumbers(it, locale));
+        for (Map.Entry<String, JsonNode> field : node.properties()) {
+            if (field.getValue().isNumber()) {
+                field.setValue(JsonNodeFactory.instance.stringNode(
+                        ValueText.number(field.getValue().decimalValue(), locale)));
+            }
+        }
+    }
+
+    /** Replaces the upload with a draft of the form. Returns false, and changes nothing, if it has errors or open questions. */
+    @Transactional
+    public boolean saveAsDraft(Upload upload) {
+        if (!fitsForm(upload)) {
+return false;
+}
+ReadSheets read = read(upload.mapping());
+        if (!upload.mapping().settled() || !read.faults().isEmpty()) {
+            return false;
+        }
+        drafts.keep(schema(upload.mapping()).form(), read.data());
+        uploads.delete(upload.id());
+        return true;
+    }
+
+    private static InitiativeSchema schema(Mapping mapping) {
+        return ((WorkbookSchema) mapping.schema()).form();
+    }
+}

@@ -1,0 +1,53 @@
+package org.hito.onboarding.workbook;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.annulment.batch.ImportItem;
+import org.hito.finance.contribution.Contribution;
+import org.hito.finance.contribution.Contributions;
+import org.hito.finance.ledger.LedgerEntry;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.RegisteredActor;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Finds the records that the forms of an import create on the side, so that its annulment covers them too. */
+@Component
+class NewRecords {
+
+    private final JdbcClient jdbc;
+    private final ActorRegister actors;
+    private final Contributions contributions;
+
+    NewRecords(JdbcClient jdbc, ActorRegister actors, Contributions contributions) {
+        this.jdbc = jdbc;
+        this.actors = actors;
+        this.contributions = contributions;
+    }
+
+    /** The ids of all registered organisations. */
+    Set<UUID> organisations() {
+        return Set.copyOf(jdbc.sql("SELECT id FROM organisation_view").query((row, n) -> row.getObject(1, UUID.class)).list());
+    }
+
+    /** The actors and contributors of the initiative that were not registered before. */
+    List<ImportItem> organisationsSince(UUID initiative, Set<UUID> before) {
+        return actors.of(initiative).stream()
+                .map(RegisteredActor::organisation)
+                .filter(it -> !before.contains(it))
+                .distinct()
+                .map(it -> ImportItem.created("organisation", it))
+                .toList();
+    }
+
+    /** The initiative, with the pledges and receipts that its form recorded. */
+    List<ImportItem> ofNewInitiative(UUID initiative) {
+        List<ImportItem> items = new ArrayList<>(List.of(ImportItem.created("initiative", initiative)));
+        List<Contribution> pledges = contributions.of(initiative);
+        pledges.forEach(it -> items.add(ImportItem.created(Contribution.TYPE, it.id())));
+        pledges.stream().flatMap(it -> contributions.movements(it.id()).stream()).forEach(it -> items.add(ImportItem.created(LedgerEntry.TYPE, it.id())));
+        return items;
+    }
+}

@@ -1,0 +1,59 @@
+package org.hito.onboarding.workbook;
+
+import java.util.UUID;
+import org.hito.annulment.batch.ImportKind;
+import org.hito.creation.arrival.ArrivalRegister;
+import org.hito.creation.arrival.NotBroughtIn;
+import org.hito.creation.arrival.PastImport;
+import org.hito.creation.arrival.PastImports;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.TeamAccess;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.hito.project.register.ReleaseCondition;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
+
+/** Says who may import an initiative's past and annul that, and holds back money until the council has confirmed it. */
+@Component
+public class PastAccess implements ReleaseCondition {
+
+    static final String KIND = "workbook";
+
+    private final InitiativeAccess access;
+    private final ArrivalRegister arrivals;
+    private final PastImports imports;
+
+    PastAccess(InitiativeAccess access, ArrivalRegister arrivals, PastImports imports) {
+        this.access = access;
+        this.arrivals = arrivals;
+        this.imports = imports;
+    }
+
+    @Bean
+    ImportKind workbookImportKind(TeamAccess team) {
+        return new ImportKind(KIND, it -> team.readsConfidential(it.owner()), it -> permission(access.visible(it.owner())), it -> uploadPath(it.owner()));
+    }
+
+    static String uploadPath(UUID initiative) {
+        return "/initiatives/" + initiative + "/arrival/workbook";
+    }
+
+    /** The initiative, if it was brought in and the current user directs it. */
+    public Initiative importable(UUID id) {
+        Initiative initiative = access.visible(id);
+        permission(initiative).unless(arrivals.of(id).isEmpty(), NotBroughtIn::new).require();
+        return initiative;
+    }
+
+    private Permission permission(Initiative initiative) {
+        return access.permission(initiative, TeamRole.DIRECTOR).and(initiative.status().work());
+    }
+
+    @Override
+    public Permission toRelease(UUID initiative) {
+        return Permission.granted().unless(imports.of(initiative).stream().anyMatch(PastImport::isPending), () -> new StateMoved("problem.past-not-confirmed"));
+    }
+}

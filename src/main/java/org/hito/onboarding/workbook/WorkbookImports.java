@@ -1,0 +1,118 @@
+package org.hito.onboarding.workbook;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.annulment.batch.ImportBatches;
+import org.hito.annulment.batch.ImportItem;
+import org.hito.creation.arrival.ArrivalRegister;
+import org.hito.creation.arrival.AskToConfirm;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.Initiatives;
+import org.hito.onboarding.past.PastRecorder;
+import org.hito.onboarding.past.PastWorkbook;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.DryRuns;
+import org.hito.platform.StateMoved;
+import org.hito.spreadsheet.mapping.ImportWarning;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.upload.ImportProgress;
+import org.hito.spreadsheet.upload.Upload;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Previews and confirms a workbook. Both record all of it, and a preview then rolls that back. A workbook with an error records nothing. */
+@Component
+public class WorkbookImports {
+
+    /** @param batch the id with which the import is annulled */
+    public record ImportedWorkbook(UUID initiative, @JsonProperty("import") UUID batch, List<ImportWarning> warnings) {}
+
+    private record Recorded(UUID initiative, List<ImportItem> items, List<String> decisions) {}
+
+    /** @param recorded null if the workbook has errors */
+    private record Run(ReadSheets read, @Nullable Recorded recorded) {}
+
+    private final InitiativeImporter importer;
+    private final PastRecorder past;
+    private final NewRecords newRecords;
+    private final TotalsReader totals;
+    private final ArrivalRegister arrivals;
+    private final AskToConfirm council;
+    private final Initiatives initiatives;
+    private final ImportBatches batches;
+    private final CommunityCalendar calendar;
+    private final DryRuns dryRuns;
+    private final ImportProgress running;
+
+    WorkbookImports(InitiativeImporter importer, PastRecorder past, NewRecords newRecords, TotalsReader totals, ArrivalRegister arrivals, AskToConfirm council, Initiatives initiatives, ImportBatches batches, CommunityCalendar calendar, DryRuns dryRuns, ImportProgress running) {
+        this.importer = importer;
+        this.past = past;
+        this.newRecords = newRecords;
+        this.totals = totals;
+        this.arrivals = arrivals;
+        this.council = council;
+        this.initiatives = initiatives;
+        this.batches = batches;
+        this.calendar = calendar;
+        this.dryRuns = dryRuns;
+        this.running = running;
+    }
+
+    /** Call it outside any transaction. */
+    public WorkbookPreview preview(Upload upload) {
+try (ImportProgress.Task task = running.track(upload.fileName())) {
+return preview(upload, task);
+}
+}
+
+private WorkbookPreview preview(Upload upload, ImportProgress.Task progress) {
+return dryRuns.run(() -> {
+            Run run = run(upload, progress);
+            ReadSheets read = run.read();
+            Recorded recorded = run.recorded();
+            return new WorkbookPreview(upload.id(), read.data(), read.faults(), read.problems(), read.warnings(), recorded == null ? List.of() : recorded.decisions(), recorded == null ? null : totals.read(recorded.initiative(), recorded.items()));
+        });
+    }
+
+    /** Call it in a transaction. */
+ImportedWorkbook confirm(Upload upload, ImportProgress.Task progress) {
+        Run run = run(upload, progress);
+        Recorded recorded = run.recorded();
+        if (recorded == null) {
+            throw StateMoved.slip("problem.workbook-has-faults");
+        }
+        if (recorded.items().isEmpty()) {
+            throw StateMoved.slip("problem.workbook-nothing-new");
+        }
+        UUID batch = batches.open(PastAccess.KIND, recorded.initiative(), upload.fileName()).id();
+        batches.add(batch, recorded.items());
+        if (upload.scope() == null || !recorded.decisions().isEmpty()) {
+            council.imported(recorded.initiative(), batch, recorded.decisions());
+        }
+        return new ImportedWorkbook(recorded.initiative(), batch, run.read().warnings());
+    }
+
+    private Run run(Upload upload, ImportProgress.Task progress) {
+        Mapping mapping = upload.mapping();
+        WorkbookReport report = importer.report(mapping);
+        UUID scope = upload.scope();
+        ObjectNode data = scope == null ? importer.answers(mapping, report) : JsonNodeFactory.instance.objectNode();
+        if (report.hasFaults()) {
+            return new Run(report.result(data), null);
+        }
+        Set<UUID> organisationsBefore = newRecords.organisations();
+        // The lock makes the second of two concurrent imports find the records of the first.
+        Initiative initiative = scope == null ? importer.bringIn(mapping, data, report) : initiatives.change(scope, it -> it);
+        List<ImportItem> ofForm = scope == null ? newRecords.ofNewInitiative(initiative.id()) : List.of();
+        LocalDate arrivedOn = calendar.dayOf(arrivals.of(initiative.id()).orElseThrow().broughtAt());
+        PastWorkbook workbook = past.record(initiative, arrivedOn, mapping.sheets(), report, progress);
+        List<ImportItem> items = Stream.of(newRecords.organisationsSince(initiative.id(), organisationsBefore), ofForm, workbook.items()).flatMap(List::stream).toList();
+        return new Run(report.result(data), report.hasFaults() ? null : new Recorded(initiative.id(), items, workbook.decisions()));
+    }
+}

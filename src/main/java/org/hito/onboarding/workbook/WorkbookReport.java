@@ -1,0 +1,110 @@
+package org.hito.onboarding.workbook;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.hito.onboarding.past.PastFindings;
+import org.hito.onboarding.workbook.ReadSheets.Fault;
+import org.hito.spreadsheet.mapping.ImportWarning;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.ProblemGroup;
+import org.hito.spreadsheet.mapping.Remark;
+import org.hito.spreadsheet.mapping.RowRanges;
+import org.hito.spreadsheet.mapping.Vocabulary;
+import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.Sheet;
+import org.springframework.context.MessageSource;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Collects the errors and warnings of one workbook. */
+final class WorkbookReport implements PastFindings {
+
+    private static final Set<LeftOut.Kind> SKIPPED_ROWS = Set.of(LeftOut.Kind.TOTAL, LeftOut.Kind.FOOTNOTE);
+
+    private record Subject(String code, String sheet, String heading) {}
+
+    private final MessageSource texts;
+    private final List<Fault> faults = new ArrayList<>();
+    private final List<ProblemGroup.Occurrence> occurrences = new ArrayList<>();
+    private final List<String> unused = new ArrayList<>();
+    private final List<Remark> remarks;
+    private final Map<Subject, List<Integer>> notedRows = new LinkedHashMap<>();
+
+    WorkbookReport(Mapping mapping, MessageSource texts) {
+        this.texts = texts;
+        remarks = new ArrayList<>(mapping.remarks());
+        mapping.problems().forEach(it -> fault("", 0, "", it, ""));
+        mapping.sheetChoices().stream()
+                .filter(it -> it.target().isEmpty() && !Vocabulary.words(texts, "creation.arrival.sheet.words").contains(it.name()))
+                .forEach(it -> unused.add(it.name()));
+        mapping.sheets().forEach(this::listUnused);
+    }
+
+    private void listUnused(MappedSheet mapped) {
+        Sheet sheet = mapped.sheet();
+        IntStream.range(0, sheet.header().size())
+                .filter(it ->
+                        mapped.field(it) == null && !sheet.header().get(it).isEmpty())
+                .forEach(it -> unused.add(sheet.name() + ": " + sheet.header().get(it)));
+        sheet.left().stream()
+                .filter(it -> SKIPPED_ROWS.contains(it.kind()))
+                .forEach(it -> listUnused(sheet.name(), it.line(), it.words()));
+    }
+
+    private void listUnused(String sheet, int row, String words) {
+        unused.add(Message.of("creation.arrival.sheet.left", sheet, row, words).in(texts));
+    }
+
+    @Override
+    public void fault(String sheet, int row, String column, Message message, String cell) {
+        String text = message.in(texts);
+        faults.add(new Fault(sheet, row, column, text));
+        occurrences.add(new ProblemGroup.Occurrence(
+                row, column.isEmpty() || column.equals(sheet) ? sheet : sheet + " · " + column, text, cell));
+    }
+
+    void skip(String code, String sheet, Sheet.Line line) {
+        listUnused(sheet, line.number(), line.words());
+        note(code, sheet, "", line.number());
+    }
+
+    void note(CellAnswer.Note note, String sheet, FieldCell cell) {
+        note(note.name(), sheet, cell.heading(), cell.line().number());
+    }
+
+    @Override
+    public void note(String code, String sheet, String column, int row) {
+        notedRows.computeIfAbsent(new Subject(code, sheet, column), it -> new ArrayList<>()).add(row);
+    }
+
+    @Override
+    public void remark(Remark remark) {
+        remarks.add(remark);
+    }
+
+    boolean hasFaults() {
+        return !faults.isEmpty();
+    }
+
+    void warn(String code, String text) {
+        remarks.add(Remark.of(code, Message.text(text)));
+    }
+
+    ReadSheets result(ObjectNode data) {
+        Stream<Remark> notes = notedRows.entrySet().stream().map(it -> remark(it.getKey(), it.getValue()));
+        List<ImportWarning> warnings =
+                Stream.concat(remarks.stream(), notes).map(it -> it.in(texts)).toList();
+        return new ReadSheets(data, faults, unused, ProblemGroup.of(occurrences.stream()), warnings);
+    }
+
+    private static Remark remark(Subject subject, List<Integer> rows) {
+        Message text = Message.of("creation.arrival.warning." + subject.code(), RowRanges.of(rows), subject.heading());
+        return Remark.of(subject.code(), text).inSheet(subject.sheet()).inRows(rows);
+    }
+}

@@ -1,0 +1,101 @@
+package org.hito.onboarding.workbook;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hito.onboarding.past.PastSchema;
+import org.hito.spreadsheet.mapping.Answers;
+import org.hito.spreadsheet.mapping.ColumnChoice;
+import org.hito.spreadsheet.mapping.ImportSchema;
+import org.hito.spreadsheet.mapping.ImportTarget;
+import org.hito.spreadsheet.mapping.MappedSheet;
+import org.hito.spreadsheet.mapping.Mapping;
+import org.hito.spreadsheet.mapping.Message;
+import org.hito.spreadsheet.mapping.Question;
+import org.hito.spreadsheet.table.Sheet;
+import org.hito.spreadsheet.table.Workbook;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All sheets of a workbook: those of the form that brings the initiative in, and those of its past. Every sheet is recognised, so that
+ * none is taken for another, but only those that the import needs are read.
+ */
+final class WorkbookSchema implements ImportSchema {
+
+    enum Scope {
+        /** The released preview, whose answers fill the form. */
+        FORM,
+        /** A later workbook of an initiative that has arrived. */
+        PAST,
+        BOTH
+    }
+
+    private final InitiativeSchema form;
+    private final PastSchema past;
+    private final Scope scope;
+
+    WorkbookSchema(InitiativeSchema form, PastSchema past, Scope scope) {
+        this.form = form;
+        this.past = past;
+        this.scope = scope;
+    }
+
+    InitiativeSchema form() {
+        return form;
+    }
+
+    /** The sheets that fill the form. */
+    List<MappedSheet> formSheets(Mapping mapping) {
+        return mapping.sheets().stream().filter(it -> !past.holds(it)).toList();
+    }
+
+    @Override
+    public List<ImportTarget> targets() {
+        return Stream.of(scope == Scope.PAST ? List.<ImportTarget>of() : form.targets(), scope == Scope.FORM ? List.<ImportTarget>of() : past.targets()).flatMap(List::stream).toList();
+    }
+
+    @Override
+    public List<Sheet> sheets(Workbook workbook) {
+        return workbook.grids().stream()
+                .filter(it -> !it.hidden())
+                .map(it -> form.table(it, row -> Math.max(form.knownHeadings(row), past.knownHeadings(row))))
+                .filter(it -> !past.isEmptyTemplate(it))
+                .toList();
+    }
+
+    /** The form keeps a sheet unless a sheet of the past fits it completely, and better. */
+    @Override
+    public Optional<ImportTarget> proposeTarget(Sheet sheet) {
+        if (form.listsOptions(sheet.name())) {
+            return Optional.empty();
+        }
+        Optional<ImportTarget> ofForm = form.proposeTarget(sheet);
+        Optional<ImportTarget> ofPast = past.proposeTarget(sheet).filter(it -> ofForm.isEmpty()
+                || (PastSchema.isComplete(it, sheet) && it.headings().count(sheet.header()) > ofForm.get().headings().count(sheet.header())));
+        return ofPast.or(() -> ofForm).filter(targets()::contains);
+    }
+
+    @Override
+    public List<@Nullable String> proposeColumns(ImportTarget target, Sheet sheet, Answers answers) {
+        return owner(target).proposeColumns(target, sheet, answers);
+    }
+
+    @Override
+    public List<ColumnChoice> columnChoices(ImportTarget target, Sheet sheet, List<@Nullable String> proposed) {
+        return owner(target).columnChoices(target, sheet, proposed);
+    }
+
+    @Override
+    public List<Question> questions(MappedSheet sheet) {
+        return owner(sheet.target()).questions(sheet);
+    }
+
+    @Override
+    public List<Message> problems(MappedSheet sheet) {
+        return owner(sheet.target()).problems(sheet);
+    }
+
+    private ImportSchema owner(ImportTarget target) {
+        return form.targets().contains(target) ? form : past;
+    }
+}

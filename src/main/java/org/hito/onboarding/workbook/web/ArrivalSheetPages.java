@@ -1,0 +1,91 @@
+package org.hito.onboarding.workbook.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.List;
+import org.hito.command.NotACommand;
+import org.hito.creation.arrival.BringInInitiativeStart;
+import org.hito.onboarding.workbook.ArrivalTemplate;
+import org.hito.onboarding.workbook.InitiativeImporter;
+import org.hito.onboarding.workbook.ReadSheets;
+import org.hito.platform.past.TodayOnly;
+import org.hito.spreadsheet.upload.ImportOptions;
+import org.hito.spreadsheet.upload.Imports;
+import org.hito.spreadsheet.upload.UploadForm;
+import org.hito.spreadsheet.upload.UploadedFile;
+import org.hito.workflow.task.FormCommands;
+import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
+import org.springframework.http.MediaType;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.ResponseBody;
+import org.springframework.web.multipart.MultipartFile;
+
+/** The upload and the template of the workbook that brings an initiative in. */
+@Controller
+class ArrivalSheetPages {
+
+    private static final String WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
+    private final InitiativeImporter importer;
+    private final Imports imports;
+    private final UploadForm uploadForm;
+    private final ArrivalTemplate template;
+    private final FormCommands forms;
+
+    ArrivalSheetPages(
+            InitiativeImporter importer,
+            Imports imports,
+            UploadForm uploadForm,
+            ArrivalTemplate template,
+            FormCommands forms) {
+        this.importer = importer;
+        this.imports = imports;
+        this.uploadForm = uploadForm;
+        this.template = template;
+        this.forms = forms;
+    }
+
+    @TodayOnly
+    @GetMapping("/initiatives/brought-in/file")
+    String blank() {
+        forms.form(BringInInitiativeStart.class, null);
+        return "creation/arrival-file";
+    }
+
+    @PostMapping("/initiatives/brought-in/file")
+    @NotACommand(NotACommand.Reason.UPLOAD)
+    String upload(
+            @RequestParam(required = false) @Nullable List<MultipartFile> file,
+            Model model,
+            HttpServletResponse response) {
+        return uploadForm.submit(importer, null, () -> UploadedFile.of(file), model, response, this::blank);
+    }
+
+    @PostMapping(path = "/api/initiatives/brought-in/file", consumes = MediaType.MULTIPART_FORM_DATA_VALUE)
+    @NotACommand(NotACommand.Reason.UPLOAD)
+    @ResponseBody
+    @Operation(
+            summary = "Preview the import of an existing initiative from spreadsheets",
+            description = "Returns data for the form `bring-in-initiative` and any problems. Changes nothing. To import projects,"
+ + " indicators, plans and money too, use `/api/workbook-imports`.")
+    ReadSheets preview(@RequestParam List<MultipartFile> file, @ParameterObject @ModelAttribute ImportOptions options) {
+        return importer.read(imports.read(importer.authorisedFormSchema(), UploadedFile.of(file), options.toAnswers()));
+    }
+
+    @TodayOnly
+    @GetMapping({"/initiatives/brought-in/template.xlsx", "/api/initiatives/brought-in/template.xlsx"})
+    @Operation(summary = "Download the workbook template for an existing initiative")
+    void template(HttpServletResponse response) throws IOException {
+        forms.form(BringInInitiativeStart.class, null);
+        response.setContentType(WORKBOOK);
+        response.setHeader("Content-Disposition", "attachment; filename=\"hito.xlsx\"");
+        template.write(response.getOutputStream());
+    }
+}

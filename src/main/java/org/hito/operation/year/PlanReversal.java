@@ -1,0 +1,111 @@
+package org.hito.operation.year;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.annulment.batch.ImportItem;
+import org.hito.annulment.batch.ImportReversal;
+import org.hito.annulment.batch.KeptReason;
+import org.hito.audit.AuditStream;
+import org.hito.audit.History;
+import org.hito.audit.Trail;
+import org.hito.operation.plan.YearAction;
+import org.hito.operation.plan.YearActions;
+import org.hito.platform.CommunityCalendar;
+import org.hito.register.RowRemoval;
+import org.hito.workflow.engine.Processes;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Removes the plans of an annulled import, unless somebody has worked with them. An open year that one replaced is planned again. */
+@Component
+class PlanReversal implements ImportReversal {
+
+    private static final Set<String> PARTS = Set.of("operation_action");
+
+    private final Years years;
+    private final YearActions actions;
+    private final BeginYear beginYear;
+    private final RowRemoval removal;
+    private final History history;
+    private final Processes processes;
+    private final JdbcClient jdbc;
+    private final CommunityCalendar calendar;
+    private final MessageSource texts;
+    private final Trail trail;
+
+    PlanReversal(Years years, YearActions actions, BeginYear beginYear, RowRemoval removal, History history, Processes processes, JdbcClient jdbc, CommunityCalendar calendar, MessageSource texts, Trail trail) {
+        this.years = years;
+        this.actions = actions;
+        this.beginYear = beginYear;
+        this.removal = removal;
+        this.history = history;
+        this.processes = processes;
+        this.jdbc = jdbc;
+        this.calendar = calendar;
+        this.texts = texts;
+        this.trail = trail;
+    }
+
+    @Override
+    public String type() {
+        return ImportedPlans.TYPE;
+    }
+
+    @Override
+    public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
+        Map<UUID, KeptReason> kept = new HashMap<>();
+        for (ImportItem item : items) {
+            Year year = years.change(item.record(), same -> same);
+            List<YearAction> plan = actions.of(year.id());
+            String replaced = item.replaced();
+            if (year.reported() > 0 || (replaced != null && !year.open()) || isChanged(year, plan)) {
+                kept.put(year.id(), KeptReason.CHANGED);
+            } else if (removal.isUsed("operation_year", PARTS, year.id()) || plan.stream().anyMatch(it -> removal.isUsed("operation_action", Set.of(), it.id()))) {
+                kept.put(year.id(), KeptReason.USED);
+            } else {
+                plan.forEach(it -> trail.record(ActionLog.about(year, ActionLog.REMOVED, it)));
+                trail.record(ImportedPlans.removed(year).with("grounds", grounds));
+                if (replaced == null) {
+                    removal.removeIfUnused("operation_year", PARTS, year.id());
+                } else {
+                    restore(year, Integer.parseInt(replaced));
+                }
+            }
+        }
+        return kept;
+    }
+
+    /** The import logged one entry for each action. */
+    private boolean isChanged(Year year, List<YearAction> plan) {
+        Map<String, String> ids = plan.stream().collect(Collectors.toMap(it -> it.id().toString(), it -> ActionLog.ID));
+        return history.about(AuditStream.initiative(year.initiative()), ids, true, null, 1).items().stream()
+                .anyMatch(it -> !it.event().equals(ActionLog.PLANNED));
+    }
+
+    private void restore(Year year, int number) {
+        processes.end(YearModel.ID, List.of(year.id().toString()));
+        actions.plan(year.id(), List.of());
+        jdbc.sql(
+                        """
+                        UPDATE operation_year SET year = ?, status = 'PLANNING', first_quarter = ?, goal = NULL, approved_at = NULL,
+                          approved_by = NULL WHERE id = ?
+                        """)
+                .params(number, Year.begun(year.initiative(), number, calendar.today(), year.begunAt()).firstQuarter(), year.id())
+                .update();
+        beginYear.begun(years.get(year.id()));
+    }
+
+    @Override
+    public Optional<Link> link(UUID id) {
+        return years.all(List.of(id)).stream().findFirst().map(it -> new Link(
+                texts.getMessage("operation.year", new Object[] {String.valueOf(it.number())}, LocaleContextHolder.getLocale()),
+                "/initiatives/" + it.initiative() + "/years/" + it.number()));
+    }
+}

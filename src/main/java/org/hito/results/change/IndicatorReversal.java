@@ -1,0 +1,57 @@
+package org.hito.results.change;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.annulment.batch.ImportItem;
+import org.hito.annulment.batch.ImportReversal;
+import org.hito.annulment.batch.KeptReason;
+import org.hito.annulment.batch.UnchangedRecords;
+import org.hito.audit.ChangeLog;
+import org.hito.audit.History;
+import org.hito.results.indicator.Indicator;
+import org.hito.results.indicator.Indicators;
+import org.hito.results.measurement.FirmValues;
+import org.hito.results.measurement.Measurements;
+import org.springframework.stereotype.Component;
+
+/** Annuls imported indicators. One stays if it has measurements or targets that the import did not bring. */
+@Component
+class IndicatorReversal implements ImportReversal {
+
+    private final UnchangedRecords unchanged;
+    private final Indicators indicators;
+    private final Measurements measurements;
+    private final FirmValues firmValues;
+    private final History history;
+
+    IndicatorReversal(UnchangedRecords unchanged, Indicators indicators, Measurements measurements, FirmValues firmValues, History history) {
+        this.unchanged = unchanged;
+        this.indicators = indicators;
+        this.measurements = measurements;
+        this.firmValues = firmValues;
+        this.history = history;
+    }
+
+    @Override
+    public String type() {
+        return Indicator.TYPE;
+    }
+
+    @Override
+    public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
+        Map<UUID, KeptReason> kept = new HashMap<>();
+        for (Indicator indicator : indicators.withIds(items.stream().map(ImportItem::record).toList())) {
+            UUID id = indicators.locked(indicator.id()).id();
+            ChangeLog changes = ChangeLog.ofInitiative(indicator.initiative(), "results.targets-added", "results.baseline-frozen", "results.baseline-change-asked").about(id);
+            if (!measurements.of(id).isEmpty() || firmValues.exist(id)) {
+                kept.put(id, KeptReason.USED);
+            } else if (!history.of(changes, 1).isEmpty()) {
+                kept.put(id, KeptReason.CHANGED);
+            }
+        }
+        kept.putAll(unchanged.annul(items.stream().filter(it -> !kept.containsKey(it.record())).toList(), grounds));
+        return kept;
+    }
+}

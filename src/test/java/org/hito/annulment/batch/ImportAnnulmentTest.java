@@ -1,0 +1,155 @@
+package org.hito.annulment.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.multipart;
+
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.hito.results.measurement.IndicatorSample;
+import org.hito.audit.AuditStream;
+import org.hito.audit.RecordCheck;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.creation.phase.CreationScene;
+import org.hito.finance.MoneyScene;
+import org.hito.platform.Savepoints;
+import org.hito.platform.StateMoved;
+import org.hito.results.indicator.Indicators;
+import org.hito.results.measurement.Measurement;
+import org.hito.results.measurement.Measurements;
+import org.hito.results.reading.ReadIndicator;
+import org.hito.results.reading.ReadIndicators;
+import org.hito.testing.Answer;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.mock.web.MockMultipartFile;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Annuls imports of measurements, money and people. */
+@HitoTest
+class ImportAnnulmentTest {
+
+    @Autowired ApplicationContext beans;
+
+    private MoneyScene scene;
+
+    @BeforeEach
+    void anInitiative() {
+        scene = new MoneyScene(beans);
+    }
+
+    @Test
+    void replacedMeasurementsReturnAndCorrectedOnesStay() {
+        String indicator = IndicatorSample.define(scene, "Sacos");
+        ImportSample.paste(scene, line(30, 11));
+        String batch = ImportSample.paste(scene, line(30, 12) + line(20, 13) + line(10, 14));
+        String corrected = measurements(indicator).stream().filter(it -> it.value().intValue() == 13).findFirst().orElseThrow().id().toString();
+        scene.correct(200, "measurement", corrected, "value", 15);
+
+        JsonNode kept = scene.annul(200, "import", batch).path("kept");
+
+        assertThat(kept).extracting(it -> it.path("id").asString() + " " + it.path("reason").asString()).containsExactly(corrected + " CHANGED");
+        assertThat(measurements(indicator)).extracting(it -> it.value().intValue()).containsExactly(11, 15);
+        assertThat(scene.page("/confirmed-imports/" + batch)).contains("Alguien lo cambió", MoneyScene.GROUNDS).doesNotContain("??");
+        assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/results/lines")).contains("/confirmed-imports/" + batch);
+        assertThat(scene.bean(RecordCheck.class).findAll()).isEmpty();
+    }
+
+    @Test
+    void valuesFromBeforeTheBaselineAreHistory() {
+        String indicator = IndicatorSample.define(scene, "Sacos");
+        JsonNode before = scene.get(scene.path() + "/status");
+        Supplier<List<Object>> reading = () -> {
+            ReadIndicator read = scene.bean(ReadIndicators.class).read(scene.bean(Indicators.class).ofTask(UUID.fromString(indicator)));
+            return List.of(read.reading(), read.reason(), read.due());
+        };
+        List<Object> unmeasured = reading.get();
+
+        ImportSample.paste(scene, line(800, 1) + line(500, 2));
+
+        assertThat(measurements(indicator)).hasSize(2);
+        assertThat(reading.get()).isEqualTo(unmeasured);
+        assertThat(scene.get(scene.path() + "/status")).isEqualTo(before);
+        assertThat(scene.bean(JdbcClient.class).sql("SELECT due FROM results_next_measurement WHERE indicator = ?::uuid").param(indicator).query(LocalDate.class).single()).isEqualTo(unmeasured.get(2));
+        assertThat(scene.page("/indicators/" + indicator)).doesNotContain("??");
+    }
+
+    @Test
+    void aReceiptStaysIfALaterExpenseNeedsItAndAnAnnulledRowCanBeImportedAgain() {
+        String pledge = scene.pledge(1000);
+        String file = "Fecha;Tipo;Valor;Concepto;Pagado a\n%1$s;Ingreso;700;Giro;\n%1$s;Gasto;300;Taller;Imprenta\n".formatted(scene.today);
+        String batch = account(pledge, file).path("import").asString();
+        scene.spend(pledge, 50);
+
+        assertThat(scene.annul(200, "import", batch).path("kept").findValuesAsString("reason")).containsExactly("USED");
+
+        assertThat(scene.contribution(pledge).path("received").asInt()).isEqualTo(700);
+        assertThat(scene.contribution(pledge).path("spent").asInt()).isEqualTo(50);
+        assertThat(account(pledge, file).path("added").asInt()).isEqualTo(1);
+        assertThat(scene.differences()).isEmpty();
+    }
+
+    @Test
+    void theInvitationsOfAListAreWithdrawn() {
+        UUID administrator = scene.bean(CreationScene.class).person("admin", "ADMINISTRATOR");
+        JsonNode list = upload(administrator, "/api/invitation-lists", "Nombre;Correo\nInés Roa;" + UUID.randomUUID() + "@example.org");
+        JsonNode invited = scene.api.call(201, administrator, "POST /api/invitation-lists/" + list.path("id").asString() + "/send", null).get(0);
+        String route = "POST /api/records/import/" + invited.path("import").asString() + "/annul";
+
+        scene.api.call(404, scene.stage.director(), route, Map.of("grounds", MoneyScene.GROUNDS));
+        scene.api.call(200, administrator, route, Map.of("grounds", MoneyScene.GROUNDS));
+
+        assertThat(scene.api.get(administrator, "/api/invitations").path("items"))
+                .filteredOn(it -> it.path("person").equals(invited.at("/sent/person")))
+                .extracting(it -> it.path("state").asString())
+                .containsExactly("WITHDRAWN");
+    }
+
+    @Test
+    void aStepThatIsRolledBackLeavesNoAuditEntry() {
+        CreationScene creation = scene.bean(CreationScene.class);
+        Trail trail = scene.bean(Trail.class);
+        Function<String, TrailEntry> entry = event -> TrailEntry.of(AuditStream.initiative(scene.stage.initiative()), event);
+
+        creation.inTransaction(() -> {
+            trail.record(entry.apply("initiative.past-confirmed"));
+            return assertThatThrownBy(() -> scene.bean(Savepoints.class).run(() -> {
+                trail.record(entry.apply("initiative.past-refused"));
+                scene.bean(Trail.EngineHistory.class).write();
+                throw new StateMoved("problem.not-found");
+            })).isInstanceOf(StateMoved.class);
+        });
+
+        assertThat(creation.trail(scene.stage)).containsOnlyOnce("initiative.past-confirmed").doesNotContain("initiative.past-refused");
+    }
+
+    private String line(int daysAgo, int value) {
+        return "Sacos;" + scene.today.minusDays(daysAgo) + ";" + value + ";Censo\n";
+    }
+
+    private List<Measurement> measurements(String indicator) {
+        return scene.bean(Measurements.class).of(UUID.fromString(indicator));
+    }
+
+    private JsonNode account(String pledge, String file) {
+        String imports = scene.path() + "/movements/imports";
+        JsonNode preview = upload(scene.stage.director(), imports + "?answer=contribution:" + pledge, file);
+        return scene.post(200, imports + "/" + preview.path("id").asString() + "/confirm", Map.of());
+    }
+
+    private JsonNode upload(UUID user, String path, String text) {
+        MockMultipartFile file = new MockMultipartFile("file", "datos.csv", null, text.getBytes(StandardCharsets.UTF_8));
+        return JsonMapper.shared().readTree(Answer.of(scene.api.mvc(), 201, multipart(path).file(file).with(scene.api.as().person(user))));
+    }
+}
