@@ -73,7 +73,7 @@ class ImportInBrowserIT {
 
             director.page.check("[value=POINT]");
             director.press(CONTINUE).mustBeSound();
-            assertThat(director.text()).contains("the sign separates decimals");
+            assertThat(director.text()).contains("about six (6.1640)");
 
             director.press("text=Correct columns or answers");
             assertThat(director.page.isChecked("[value=POINT]")).isTrue();

@@ -28,7 +28,8 @@ final class Findings {
         CONFLICTING,
         UNCHANGED,
         OUTLIER,
-        REPLACES
+        REPLACES,
+        OTHER_PERIOD
     }
 
     private final Map<Kind, List<Integer>> rows = new EnumMap<>(Kind.class);

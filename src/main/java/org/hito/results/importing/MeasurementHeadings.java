@@ -20,6 +20,9 @@ import org.springframework.context.MessageSource;
 final class MeasurementHeadings {
     private static final Pattern TEXT_AND_YEAR = Pattern.compile("(.*[^\\d\\s])[\\s_]+(\\d{4}\\D*)");
 
+    /** Only periods of two months are numbered this far. */
+    private static final Pattern BIMESTER = Pattern.compile("VI?");
+
     /** A known word is better evidence of a heading row than periods, and those are better than an indicator's name. */
     private static final int WORD_SCORE = 3;
 
@@ -117,6 +120,7 @@ final class MeasurementHeadings {
                 parts.stream()
                         .filter(it -> !isPeriod(it) && !NumberColumn.isNumber(it) && !indicators.knows(it.text()))
                         .map(Cell::text)
+                        .filter(BIMESTER.asMatchPredicate().negate())
                         .collect(Collectors.joining(" ")));
     }
 

@@ -54,6 +54,8 @@ public final class MeasurementTable {
                 add(cell, series.indicator(cell), periods.apply(years.isDoubtful(cell) ? Cell.EMPTY : cell.period()));
             }
         }
+        RivalDates.outsideTheirMonth(mapped, headings, values)
+                .forEach(it -> findings.add(Findings.Kind.OTHER_PERIOD, it));
     }
 
     /** Periods without a value also show how the others are written. */

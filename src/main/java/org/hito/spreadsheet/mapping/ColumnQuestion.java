@@ -19,6 +19,7 @@ final class ColumnQuestion {
     private static final String ASSIGNED = "ASSIGNED";
 
     private static final int EXAMPLES = 2;
+    private static final int SAMPLE = 200;
 
     private final String key;
     private final String field;
@@ -98,6 +99,7 @@ final class ColumnQuestion {
         return sheet.lines().stream()
                 .map(it -> text(it, columns))
                 .filter(it -> !it.isEmpty())
+                .limit(SAMPLE)
                 .map(ColumnGroup::shorten)
                 .distinct()
                 .limit(EXAMPLES)
@@ -109,7 +111,9 @@ final class ColumnQuestion {
     }
 
     private static String text(Sheet.Line line, List<Integer> columns) {
-        return columns.stream().map(line::cell).collect(Collectors.joining(" ")).strip();
+        return columns.size() == 1
+                ? line.cell(columns.get(0))
+                : columns.stream().map(line::cell).collect(Collectors.joining(" ")).strip();
     }
 
     private List<Integer> columnsOfField(List<String> fields) {

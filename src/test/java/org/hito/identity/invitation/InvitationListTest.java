@@ -253,7 +253,7 @@ class InvitationListTest {
         sample("microsoft-forms-anonymous.csv", "")
                 .andExpect(jsonPath("$.wrong").isEmpty())
                 .andExpect(jsonPath("$..email").value(hasItems("ines@example.org", "tomas@example.org")))
-                .andExpect(jsonPath("$.warnings[?(@.question)]").isEmpty());
+                .andExpect(jsonPath("$.warnings[*].code").value("UNUSED_COLUMN"));
     }
 
     @Test

@@ -109,6 +109,7 @@ class MeasurementTableTest {
             Bimestre;Ventas ~ 2024-1;7 ~ 2024-5;8 | Ven 2024-02-29 7, Ven 2024-10-31 8
             Periodo;Ventas ~ 2024-I;7 ~ 2024-VI;8 | Ven 2024-02-29 7, Ven 2024-12-31 8
             Periodo;Ventas ~ 2do cuatrimestre 2024;7 ~ Bimestre VI 2024;8 | Ven 2024-08-31 7, Ven 2024-12-31 8
+            Serie;2024;; ~ ;IV;V;VI ~ Ventas;6;7;8 | Ven 2024-08-31 6, Ven 2024-10-31 7, Ven 2024-12-31 8
             Semana;Ventas ~ 2024-05;7 ~ 2024-06-30;8 | Ven ? 7, Ven 2024-06-30 8
             Año;Quincena;Ventas ~ 2024;5;7 | Ven ? 7
             Fecha;Periodo;Ventas ~ 15/09/2024;2024-09;7 | Ven 2024-09-15 7
@@ -388,6 +389,15 @@ class MeasurementTableTest {
         assertThat(values(unnamed)).containsExactly("Ven 2025-09-30 6", "Ven 2026-03-31 7");
         assertThat(values(answered(unnamed, "periodKind", "FOUR_MONTHS")))
                 .containsExactly("Ven 2025-12-31 6", "Ven 2026-04-30 7");
+    }
+
+    @Test
+    void warns_about_a_date_outside_the_month_of_its_row() {
+        Mapping mapping = text("Fecha;Mes;Ventas\n15/10/2025;Septiembre;5\n30/11/2025;Noviembre;6");
+
+        assertThat(schema.read(mapping.sheet()).remarks())
+                .extracting(it -> it.code() + it.rows())
+                .containsExactly("OTHER_PERIOD[2]");
     }
 
     @Test

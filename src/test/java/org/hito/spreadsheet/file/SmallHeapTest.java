@@ -37,7 +37,7 @@ class SmallHeapTest {
         write("windows.csv", organisation.replace('’', 'ñ').repeat(49_000).getBytes(StandardCharsets.ISO_8859_1));
         write("cells.csv", text(("ab;".repeat(94) + "\n").repeat(50_000)));
         write("rows.csv", text("x\n".repeat(10_000_000)));
-        write("page.xls", text("<table>" + ("<tr>" + "<td>ab’".repeat(45)).repeat(48_000)));
+        write("page.xls", text("<table>" + ("<tr><td>’" + "<td>abcdefgh".repeat(20)).repeat(48_000)));
         write("comment.xls", text("<table><!--" + "x".repeat(19 << 20) + "-->"));
         write("texts.xlsx", workbook("sharedStrings", "</sst>", ("<si><t>’" + "x".repeat(999) + "</t></si>").repeat(23_000)));
         write("attribute.xlsx", workbook("worksheets/sheet1", "</sheetData>", "<row a='" + "x".repeat(40 << 20) + "'/>"));
