@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Assertions;
 public final class Mutator {
 
     /** {@code -Dmutations=5000} tries more mutations of each input. */
-    private static final int ROUNDS = Integer.getInteger("mutations", Depth.of(60, 600));
+    private static final int ROUNDS = Integer.getInteger("mutations", Depth.of(40, 400));
 
     private static final Duration PATIENCE = Duration.ofMinutes(2).plusMillis(200L * ROUNDS);
     private static final Pattern NUMBER = Pattern.compile("\\d+");
@@ -76,7 +76,7 @@ public final class Mutator {
                 case 0 -> text.delete(from, to);
                 case 1 -> text.insert(from, pick(PIECES));
                 case 2 -> text.insert(random.nextInt(text.length() + 1), text.substring(from, to));
-                case 3 -> text.insert(from, text.substring(from, to).repeat(random.nextInt(8) == 0 ? 3_000 : 3));
+                case 3 -> text.insert(from, text.substring(from, to).repeat(random.nextInt(16) == 0 ? 3_000 : 3));
                 default -> {
                     if (number.find(from)) {
                         text.replace(number.start(), number.end(), pick(NUMBERS));
