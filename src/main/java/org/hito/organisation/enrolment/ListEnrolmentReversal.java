@@ -112,9 +112,8 @@ class ListEnrolmentReversal implements ImportReversal {
         return jdbc.sql("SELECT name, organisation, initiative FROM actor WHERE id = ?")
                 .param(record)
                 .query((row, n) -> team.readsConfidential(row.getObject("initiative", UUID.class))
-                        ? new Link(row.getString("name"), "/actors/" + row.getString("organisation"))
-                        : null)
-                .optional();
+                        ? Optional.of(new Link(row.getString("name"), "/actors/" + row.getString("organisation"))) : Optional.<Link>empty())
+.optional().flatMap(it -> it);
     }
 
     private List<ImportedActor> actors(Set<UUID> ids) {

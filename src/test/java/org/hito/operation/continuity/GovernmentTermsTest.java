@@ -63,6 +63,6 @@ class GovernmentTermsTest {
     void aDamagedTextGivesTermsOrAnError() {
         Mutator.check(
                 it -> it.text("Presidencia | 2026-08-06 | 4; Bello | Alcaldía | 31/12/2027 | 4"),
-                it -> GovernmentTerms.typed(it).in("Bello").forEach(Object::toString));
+                it -> assertThat(GovernmentTerms.typed(it).in("Bello")).doesNotContainNull());
     }
 }

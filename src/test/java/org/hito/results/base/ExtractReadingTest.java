@@ -9,11 +9,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.onboarding.TestWorkbook;
+import org.hito.platform.ProblemException;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.mapping.Remark;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.ClassPathResource;
 
 /** The questions that an extract raises, and what their answers change. */
@@ -132,5 +136,14 @@ class ExtractReadingTest {
 
     private static ClusterScope scope(String chambers) {
         return new ClusterScope(new UUID(0, 0), "351, 4321", chambers);
+    }
+
+    @Test
+    void twoSheetsWithTheSameColumnsAreRejected() {
+        TestWorkbook workbook = new TestWorkbook();
+        Stream.of("2025", "2026").forEach(it -> workbook.sheet(it, "NIT;Estado;CIIU").row(it, 900111222, "ACTIVA", 3511));
+
+        assertThatThrownBy(() -> TestExtracts.read(new ByteArrayResource(workbook.file().getBytes()), Map.of(), ExtractReading::questions))
+                .isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.messageKey()).isEqualTo("problem.sheet-several-tables"));
     }
 }

@@ -1,4 +1,4 @@
-package org.hito.spreadsheet.upload;
+package org.hito.spreadsheet.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,21 +10,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
 import org.dhatim.fastexcel.VisibilityState;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
+import org.hito.platform.PlainName;
 import org.hito.platform.ProblemException;
-import org.hito.spreadsheet.file.SheetReader;
-import org.hito.spreadsheet.file.SheetStreamer;
-import org.hito.spreadsheet.mapping.Vocabulary;
+import org.hito.spreadsheet.table.Sheet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.core.io.ByteArrayResource;
 
 /** A streamed file gives the same rows however it was saved. */
-class StreamedTableTest {
+class SheetStreamerTest {
 
     private static final List<String> EXPECTED = List.of("1=MEDELLÍN", "2=Aburrá, Sur");
 
@@ -62,15 +60,14 @@ class StreamedTableTest {
     void workbooksAndHtmlGiveTheSameRows() throws IOException {
         String html = "<table><tr><td>nit<td>camara<tr><td>1<td>MEDELLÍN<tr><td>2<td>Aburrá, Sur</table>";
 
-        assertThat(read(workbook(VisibilityState.HIDDEN))).isEqualTo(EXPECTED);
+        assertThat(read(workbookWithAHiddenCopy())).isEqualTo(EXPECTED);
         assertThat(progress).isNotEmpty().allMatch(it -> it > 0 && it <= 100);
         assertThat(read(html.getBytes(StandardCharsets.UTF_8))).isEqualTo(EXPECTED);
     }
 
     @Test
-    void doubtfulFilesAreRejected() throws IOException {
-        rejects(workbook(VisibilityState.VISIBLE), "problem.sheet-several-tables");
-        rejects(new byte[0], "problem.file-empty");
+    void doubtfulFilesAreRejected() {
+                rejects(new byte[0], "problem.file-empty");
         rejects(
                 ("nit,camara\n1,\"a\n" + "2,b\n".repeat(200_000)).getBytes(StandardCharsets.UTF_8),
                 "problem.sheet-quote");
@@ -83,11 +80,11 @@ class StreamedTableTest {
                         .isEqualTo(key));
     }
 
-    private static byte[] workbook(VisibilityState second) throws IOException {
+    private static byte[] workbookWithAHiddenCopy() throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (Workbook book = new Workbook(bytes, "Test", "1.0")) {
             book.newWorksheet("Notas").value(0, 0, "Corte de marzo");
-            for (VisibilityState visibility : List.of(VisibilityState.VISIBLE, second)) {
+            for (VisibilityState visibility : List.of(VisibilityState.VISIBLE, VisibilityState.HIDDEN)) {
                 Worksheet sheet = book.newWorksheet("Datos");
                 sheet.setVisibilityState(visibility);
                 sheet.value(0, 1, "nit");
@@ -104,14 +101,33 @@ class StreamedTableTest {
 
     private List<String> read(byte[] file) {
         List<String> rows = new ArrayList<>();
-        Vocabulary<String> headings =
-                new Vocabulary<String>().add("nit", List.of("nit")).add("chamber", List.of("camara"));
-        var table = new StreamedTable<>(
-                headings,
-                Set.of("nit", "chamber"),
-                row -> rows.add(row.apply("nit") + "=" + row.apply("chamber")),
-                progress::add);
-        new SheetStreamer(new SheetReader()).read("extract", new ByteArrayResource(file), table);
+        new SheetStreamer(new SheetReader()).read("extract", new ByteArrayResource(file), new RowHandler() {
+            private List<String> headings = List.of();
+
+            @Override
+            public void startSheet() {
+                headings = List.of();
+            }
+
+            @Override
+            public boolean needs(int column) {
+                return true;
+            }
+
+            @Override
+            public void row(Sheet.Line row) {
+                if (headings.contains("nit")) {
+                    rows.add(row.cell(headings.indexOf("nit")) + "=" + row.cell(headings.indexOf("camara")));
+                } else {
+                    headings = row.cells().stream().map(PlainName::of).toList();
+                }
+            }
+
+            @Override
+            public void progress(int percent) {
+                progress.add(percent);
+            }
+        });
         return rows;
     }
 }
