@@ -50,9 +50,11 @@ public class AnnulRecord implements InputCommand<AnyRecord, SentGrounds, Annulme
                     null,
                     actor.person(),
                     clock.instant(),
-                    item.get(), null);
+                    item.get(),
+                    null);
         }
         subject.annul(grounds);
-        return AnnulmentResult.of(annulments.find(subject.type(), subject.id()).orElseThrow(), subject.apply(Annullable::kept));
+        return AnnulmentResult.of(
+                annulments.find(subject.type(), subject.id()).orElseThrow(), subject.apply(Annullable::kept));
     }
 }

@@ -21,7 +21,8 @@ public record AnnulmentResult(
         @Nullable UUID replacedBy,
         UUID person,
         Instant at,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID councilItem, @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<KeptRecord> kept) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID councilItem,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<KeptRecord> kept) {
 
     static AnnulmentResult of(Annulment it, List<KeptRecord> kept) {
         return new AnnulmentResult(
@@ -32,6 +33,8 @@ public record AnnulmentResult(
                 it.grounds(),
                 it.replacedBy(),
                 it.person(),
-                it.at(), null, kept);
+                it.at(),
+                null,
+                kept);
     }
 }

@@ -1,6 +1,8 @@
 /** Annuls records that were entered by mistake. A module makes its record type annullable with an {@code Annullable} bean. */
 @ApplicationModule(allowedDependencies = {"audit", "audit :: *", "command", "form", "platform"})
-@Tables(owned = {"annulment", "import_*"}, published = "annulment")
+@Tables(
+        owned = {"annulment", "import_*"},
+        published = "annulment")
 @ApiTag(ApiSubject.CORRECTIONS)
 @NullMarked
 package org.hito.annulment;

@@ -129,7 +129,9 @@ class ChainedTrail implements Trail, Trail.EngineHistory {
 
         @Override
         public void savepoint(Object savepoint) {
-            marks.put(savepoint, new Mark(entries.size(), written, lastRows().size(), Map.copyOf(reached), List.copyOf(unattached)));
+            marks.put(
+                    savepoint,
+                    new Mark(entries.size(), written, lastRows().size(), Map.copyOf(reached), List.copyOf(unattached)));
         }
 
         /** Forgets what was recorded since. A savepoint without a mark is older than this collector. */

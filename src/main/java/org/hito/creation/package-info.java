@@ -3,7 +3,29 @@
  * at a milestone.
  */
 @ApplicationModule(
-        allowedDependencies = {"annulment", "annulment :: batch", "audit", "audit :: *", "command", "council", "council :: *", "document", "document :: *", "finance :: *", "form", "form :: *", "identity", "identity :: *", "initiative", "organisation", "organisation :: *", "platform", "spreadsheet :: *", "workflow", "workflow :: *"})
+        allowedDependencies = {
+            "annulment",
+            "annulment :: batch",
+            "audit",
+            "audit :: *",
+            "command",
+            "council",
+            "council :: *",
+            "document",
+            "document :: *",
+            "finance :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "spreadsheet :: *",
+            "workflow",
+            "workflow :: *"
+        })
 @Tables(owned = {"creation_*"})
 @ApiTag(ApiSubject.INITIATIVES)
 @NullMarked

@@ -52,7 +52,10 @@ class DemoActors {
         if (read.bad() > 0) {
             throw new IllegalStateException(read.bad() + " lines of the demonstration's actors are wrong");
         }
-        runner.run(ConfirmImport.class, Target.of(read.id()), new ConfirmImport.SentConfirmation(false, null, null, null, null, null));
+        runner.run(
+                ConfirmImport.class,
+                Target.of(read.id()),
+                new ConfirmImport.SentConfirmation(false, null, null, null, null, null));
     }
 
     /** Phase I does not ask of its firms whether they are constituted; whoever keeps the register finds out. */

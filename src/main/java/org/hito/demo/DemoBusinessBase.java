@@ -95,10 +95,12 @@ class DemoBusinessBase implements DemoFeature {
 
     private void load(LocalDate day, IntStream otherFirms, String cancelled) {
 
-        StringBuilder csv = new StringBuilder("nit,estado_matricula,cod_ciiu_act_econ_pri,camara_comercio,ultimo_ano_renovado\n");
+        StringBuilder csv =
+                new StringBuilder("nit,estado_matricula,cod_ciiu_act_econ_pri,camara_comercio,ultimo_ano_renovado\n");
         for (Organisation firm : participants()) {
             Optional.ofNullable(firm.taxId())
-                    .ifPresent(it -> csv.append(row(it.digits(), firm.name().equals(cancelled), CODES.get(0), day.getYear())));
+                    .ifPresent(it ->
+                            csv.append(row(it.digits(), firm.name().equals(cancelled), CODES.get(0), day.getYear())));
         }
         otherFirms.forEach(it -> csv.append(row(
                 String.valueOf(FIRST_NIT + it),
@@ -113,6 +115,7 @@ class DemoBusinessBase implements DemoFeature {
     }
 
     private static String row(String nit, boolean cancelled, String code, int renewed) {
-        return String.join(",", nit, cancelled ? "CANCELADA" : "ACTIVA", code, "MEDELLIN PARA ANTIOQUIA", renewed + "\n");
+        return String.join(
+                ",", nit, cancelled ? "CANCELADA" : "ACTIVA", code, "MEDELLIN PARA ANTIOQUIA", renewed + "\n");
     }
 }

@@ -3,7 +3,26 @@
  * for every figure. Projects decide how much their gates release.
  */
 @ApplicationModule(
-        allowedDependencies = {"annulment", "annulment :: batch", "audit", "audit :: *", "command", "document", "document :: *", "form", "form :: *", "identity", "identity :: *", "initiative", "organisation", "organisation :: *", "platform", "spreadsheet :: *", "workflow", "workflow :: *"})
+        allowedDependencies = {
+            "annulment",
+            "annulment :: batch",
+            "audit",
+            "audit :: *",
+            "command",
+            "document",
+            "document :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "spreadsheet :: *",
+            "workflow",
+            "workflow :: *"
+        })
 @Tables(
         owned = {
             "contribution*",

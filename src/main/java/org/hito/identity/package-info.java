@@ -1,7 +1,8 @@
 /**
  * User accounts, roles, sign-in and API tokens. It also holds the settings of the community and erases personal data.
  */
-@ApplicationModule(allowedDependencies = {"annulment :: batch", "audit", "audit :: *", "command", "platform", "spreadsheet :: *"})
+@ApplicationModule(
+        allowedDependencies = {"annulment :: batch", "audit", "audit :: *", "command", "platform", "spreadsheet :: *"})
 @Tables(
         owned = {
             "access_token",

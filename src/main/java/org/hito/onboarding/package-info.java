@@ -1,6 +1,23 @@
 /** Brings a running initiative into Hito from a workbook, with its projects, indicators, plans and money. */
 @ApplicationModule(
-        allowedDependencies = {"annulment :: batch", "command", "creation :: arrival", "dashboard :: status", "finance :: *", "form", "form :: *", "identity", "initiative", "operation :: *", "organisation :: *", "platform", "project :: *", "results :: *", "spreadsheet :: *", "workflow :: *"})
+        allowedDependencies = {
+            "annulment :: batch",
+            "command",
+            "creation :: arrival",
+            "dashboard :: status",
+            "finance :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "initiative",
+            "operation :: *",
+            "organisation :: *",
+            "platform",
+            "project :: *",
+            "results :: *",
+            "spreadsheet :: *",
+            "workflow :: *"
+        })
 @ApiTag(ApiSubject.INITIATIVES)
 @NullMarked
 package org.hito.onboarding;

@@ -3,7 +3,33 @@
  * It ends with the orderly closing of the initiative.
  */
 @ApplicationModule(
-        allowedDependencies = {"annulment", "annulment :: batch", "audit", "audit :: *", "command", "council", "council :: *", "document", "document :: *", "finance :: *", "form", "form :: *", "identity", "identity :: *", "initiative", "organisation", "organisation :: *", "platform", "project", "project :: *", "register", "results", "results :: *", "workflow", "workflow :: *"})
+        allowedDependencies = {
+            "annulment",
+            "annulment :: batch",
+            "audit",
+            "audit :: *",
+            "command",
+            "council",
+            "council :: *",
+            "document",
+            "document :: *",
+            "finance :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "project",
+            "project :: *",
+            "register",
+            "results",
+            "results :: *",
+            "workflow",
+            "workflow :: *"
+        })
 @Tables(owned = {"operation_*"})
 @ApiTag(ApiSubject.OPERATION)
 @NullMarked

@@ -26,7 +26,6 @@ public class DryRuns {
         } finally {
             // Nobody was refused anything yet, so the commands' audit entries about refusals are dropped.
             AfterRequest.takeWork(RequestContextHolder.currentRequestAttributes());
-            
         }
     }
 }

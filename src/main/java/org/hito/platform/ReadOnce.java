@@ -125,7 +125,9 @@ public final class ReadOnce {
 
     /** The page that is looked at, or null where something is done. */
     static @Nullable RequestAttributes page() {
-        return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes request && request.getRequest().getAttribute(WRITING) == null && (request.getRequest().getMethod().equals("GET")
+        return RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes request
+                        && request.getRequest().getAttribute(WRITING) == null
+                        && (request.getRequest().getMethod().equals("GET")
                                 || request.getRequest().getAttribute(READING) != null)
                 ? request
                 : null;

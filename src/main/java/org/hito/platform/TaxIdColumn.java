@@ -62,7 +62,8 @@ public record TaxIdColumn(int ambiguous, int matching, int evident, String examp
             return CheckDigit.INCLUDED;
         }
         // One or two numbers that look like a firm's own are more likely to fit by chance.
-        boolean chance = fitting < 2 || (fitting < ENOUGH && FIRM.matcher(example).matches());
+        boolean chance =
+                fitting < 2 || (fitting < ENOUGH && FIRM.matcher(example).matches());
         boolean most = matching * 2L > ambiguous;
         boolean many = matching >= MANY && matching * 10L > ambiguous * 3L;
         return !chance && (most || many) ? CheckDigit.UNCERTAIN : CheckDigit.ABSENT;

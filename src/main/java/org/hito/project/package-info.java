@@ -2,7 +2,31 @@
  * Projects and the working groups that carry them out. A project passes gates, which assess it and release its money.
  */
 @ApplicationModule(
-        allowedDependencies = {"annulment", "annulment :: batch", "audit", "audit :: *", "command", "council", "council :: *", "document", "document :: *", "finance :: *", "form", "form :: *", "identity", "identity :: *", "initiative", "organisation", "organisation :: *", "platform", "register", "results", "results :: *", "workflow", "workflow :: *"})
+        allowedDependencies = {
+            "annulment",
+            "annulment :: batch",
+            "audit",
+            "audit :: *",
+            "command",
+            "council",
+            "council :: *",
+            "document",
+            "document :: *",
+            "finance :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "register",
+            "results",
+            "results :: *",
+            "workflow",
+            "workflow :: *"
+        })
 @Tables(owned = {"project*"})
 @ApiTag(ApiSubject.PROJECTS)
 @NullMarked

@@ -67,7 +67,8 @@ class RowChanges {
             TeamAccess team,
             People people,
             TaskForms forms,
-            Trail trail, History history) {
+            Trail trail,
+            History history) {
         this.store = store;
         this.removal = removal;
         this.amendments = amendments;
@@ -196,21 +197,29 @@ class RowChanges {
     }
 
     /** Annuls the rows that were never corrected and that nothing refers to, and returns the others. All belong to one initiative. */
-    Map<UUID, KeptReason> annulUnchanged(String name, Set<String> parts, List<StoredRow> rows, String grounds, Runnable onRow) {
+    Map<UUID, KeptReason> annulUnchanged(
+            String name, Set<String> parts, List<StoredRow> rows, String grounds, Runnable onRow) {
         Amendments.Declared declared = amendments.get(name);
         AuditStream stream = rows.get(0).stream();
-        Map<String, Amendments.Snapshot> snapshots = amendments.snapshots(declared, stream, rows.stream().map(StoredRow::id).toList());
-        Set<String> corrected = history.of(ChangeLog.of(stream, declared.records().corrected()), Integer.MAX_VALUE).stream()
-                .flatMap(it -> Stream.ofNullable(it.data()))
-                .map(it -> String.valueOf(it.get(Amendable.RECORD)))
-                .collect(Collectors.toSet());
+        Map<String, Amendments.Snapshot> snapshots = amendments.snapshots(
+                declared, stream, rows.stream().map(StoredRow::id).toList());
+        Set<String> corrected =
+                history.of(ChangeLog.of(stream, declared.records().corrected()), Integer.MAX_VALUE).stream()
+                        .flatMap(it -> Stream.ofNullable(it.data()))
+                        .map(it -> String.valueOf(it.get(Amendable.RECORD)))
+                        .collect(Collectors.toSet());
         Map<UUID, KeptReason> kept = new HashMap<>();
         for (StoredRow row : rows) {
             if (corrected.contains(row.id().toString())) {
                 kept.put(row.id(), KeptReason.CHANGED);
             } else {
                 try {
-                    annul(declared, parts, row, Objects.requireNonNull(snapshots.get(row.id().toString())), grounds);
+                    annul(
+                            declared,
+                            parts,
+                            row,
+                            Objects.requireNonNull(snapshots.get(row.id().toString())),
+                            grounds);
                 } catch (DependentRecords used) {
                     kept.put(row.id(), KeptReason.USED);
                 }
@@ -221,7 +230,12 @@ class RowChanges {
     }
 
     /** Throws {@link DependentRecords} before it changes anything. */
-    private void annul(Amendments.Declared declared, Set<String> parts, StoredRow row, Amendments.Snapshot before, String grounds) {
+    private void annul(
+            Amendments.Declared declared,
+            Set<String> parts,
+            StoredRow row,
+            Amendments.Snapshot before,
+            String grounds) {
         removal.remove(declared.records().table(), parts, row);
         TrailEntry entry = amendments.annulment(declared, row.stream(), row.id(), before);
         annulments.add(declared.records().name(), row.id(), grounds, null, entry.with(Annulments.TITLE, title(row)));

@@ -69,7 +69,9 @@ public class RowRemoval {
     }
 
     private void delete(Plan plan, UUID id) {
-        plan.own.forEach(it -> jdbc.sql("DELETE FROM %s WHERE %s".formatted(it.table, it.condition)).param("id", id).update());
+        plan.own.forEach(it -> jdbc.sql("DELETE FROM %s WHERE %s".formatted(it.table, it.condition))
+                .param("id", id)
+                .update());
     }
 
     void requireUnused(String table, Set<String> parts, StoredRow row) {

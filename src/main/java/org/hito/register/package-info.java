@@ -1,6 +1,18 @@
 /** Stores, shows, corrects and annuls plain records. A module declares each kind with a {@code Register} bean. */
 @ApplicationModule(
-        allowedDependencies = {"annulment", "annulment :: batch", "audit", "audit :: *", "command", "document", "form", "identity", "initiative", "platform", "workflow :: *"})
+        allowedDependencies = {
+            "annulment",
+            "annulment :: batch",
+            "audit",
+            "audit :: *",
+            "command",
+            "document",
+            "form",
+            "identity",
+            "initiative",
+            "platform",
+            "workflow :: *"
+        })
 @ApiTag(ApiSubject.CORRECTIONS)
 @NullMarked
 package org.hito.register;

@@ -3,7 +3,29 @@
  * develops.
  */
 @ApplicationModule(
-        allowedDependencies = {"annulment", "annulment :: batch", "audit", "audit :: *", "command", "council", "council :: *", "document", "document :: *", "form", "form :: *", "identity", "identity :: *", "initiative", "organisation", "organisation :: *", "platform", "register", "spreadsheet :: *", "workflow", "workflow :: *"})
+        allowedDependencies = {
+            "annulment",
+            "annulment :: batch",
+            "audit",
+            "audit :: *",
+            "command",
+            "council",
+            "council :: *",
+            "document",
+            "document :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "register",
+            "spreadsheet :: *",
+            "workflow",
+            "workflow :: *"
+        })
 @Tables(owned = {"results_*"})
 @ApiTag(ApiSubject.RESULTS)
 @NullMarked

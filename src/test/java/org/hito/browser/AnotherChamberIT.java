@@ -91,8 +91,8 @@ class AnotherChamberIT {
         leaveTheTrialCouncil();
         approveTheMilestone();
         putEverydayMistakesRight();
-bringInARunningCluster();
-recoverTheAdministratorsAccess();
+        bringInARunningCluster();
+        recoverTheAdministratorsAccess();
 
         assertThat(records.in(
                         Set.of(),
@@ -305,12 +305,18 @@ recoverTheAdministratorsAccess();
     }
 
     private void bringInARunningCluster() {
-        JsonNode imported = new SixYearCluster(calendar.today(), "Cumanday", "Neira").importAndCompare(new Api(mvc, as), director());
-        assertThat(marta.open("/initiatives/" + imported.path("initiative").asString() + "/arrival").text()).contains("El consejo está votando si confirma").contains(SixYearCluster.PROJECTS);
+        JsonNode imported = new SixYearCluster(calendar.today(), "Cumanday", "Neira")
+                .importAndCompare(new Api(mvc, as), director());
+        assertThat(marta.open("/initiatives/" + imported.path("initiative").asString() + "/arrival")
+                        .text())
+                .contains("El consejo está votando si confirma")
+                .contains(SixYearCluster.PROJECTS);
     }
 
     private UUID director() {
-        return jdbc.sql("SELECT id FROM person WHERE username = 'marta'").query(UUID.class).single();
+        return jdbc.sql("SELECT id FROM person WHERE username = 'marta'")
+                .query(UUID.class)
+                .single();
     }
 
     private ChamberMistakes mistakes() {

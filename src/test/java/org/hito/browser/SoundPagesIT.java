@@ -402,7 +402,9 @@ class SoundPagesIT {
         UUID director = UUID.fromString(id("SELECT id::text FROM person WHERE username = 'director'"));
         return currentActor.as(Actor.person(director), () -> {
             ActorImport read = files.read(
-                    new UploadedFile("Empresas renovadas.csv", file), org.hito.spreadsheet.mapping.Answers.NONE, null,
+                    new UploadedFile("Empresas renovadas.csv", file),
+                    org.hito.spreadsheet.mapping.Answers.NONE,
+                    null,
                     null);
             return List.of(Upload.columnsPath(read.file()), "/actors/imports/" + read.id());
         });

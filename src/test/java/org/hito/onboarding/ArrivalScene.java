@@ -38,7 +38,10 @@ final class ArrivalScene implements AutoCloseable {
         creation = beans.getBean(CreationScene.class);
         administrator = creation.person("admin", "ADMINISTRATOR");
         councilBefore = beans.getBean(Bodies.class).communityCouncil().orElseThrow();
-        api.setting(administrator, "PROMOTER_COUNCIL", String.valueOf(creation.initiative(money.stage).body()));
+        api.setting(
+                administrator,
+                "PROMOTER_COUNCIL",
+                String.valueOf(creation.initiative(money.stage).body()));
     }
 
     TestWorkbook operating() {
@@ -53,7 +56,8 @@ final class ArrivalScene implements AutoCloseable {
     }
 
     Stage stage(JsonNode imported) {
-        Stage bare = new Stage(director, UUID.fromString(imported.path("initiative").asString()), money.stage.client());
+        Stage bare =
+                new Stage(director, UUID.fromString(imported.path("initiative").asString()), money.stage.client());
         return new Stage(director, bare.initiative(), new SchemaClient(creation.upload(bare)));
     }
 

@@ -39,10 +39,29 @@ public final class TestWorkbook {
     /** The sheets that bring in an initiative whose last milestone was passed at the start of this year. */
     public TestWorkbook operatingSince(int year, String name, String municipality) {
         LocalDate start = LocalDate.of(year, 1, 2);
-        return sheet("Iniciativa", "phase;name;opportunity;economicActivity;activityName;scope;territory;objectives;decidedM1;decidedByM1;decidedM2;decidedByM2;"
-                        + "decidedM3;decidedByM3;launchedOn;decidedM4;decidedByM4")
-                .row("Iniciativa", "OPERATING", name, "Crece la compra de café especial.", "0123", "Cultivo de café", "REGIONAL", "La región", "LOCAL_VALUE",
-                        start.minusMonths(12), "Junta", start.minusMonths(9), "Junta", start.minusMonths(6), "Junta", start.minusMonths(3), start, "Junta")
+        return sheet(
+                        "Iniciativa",
+                        "phase;name;opportunity;economicActivity;activityName;scope;territory;objectives;decidedM1;decidedByM1;decidedM2;decidedByM2;"
+                                + "decidedM3;decidedByM3;launchedOn;decidedM4;decidedByM4")
+                .row(
+                        "Iniciativa",
+                        "OPERATING",
+                        name,
+                        "Crece la compra de café especial.",
+                        "0123",
+                        "Cultivo de café",
+                        "REGIONAL",
+                        "La región",
+                        "LOCAL_VALUE",
+                        start.minusMonths(12),
+                        "Junta",
+                        start.minusMonths(9),
+                        "Junta",
+                        start.minusMonths(6),
+                        "Junta",
+                        start.minusMonths(3),
+                        start,
+                        "Junta")
                 .sheet("Municipios", "Municipio;Departamento")
                 .row("Municipios", municipality, "Caldas");
     }
@@ -75,10 +94,20 @@ public final class TestWorkbook {
 
     /** Returns the preview. */
     public JsonNode upload(Api api, UUID director, String query) {
-        return JsonMapper.shared().readTree(Answer.of(api.mvc(), 201, multipart("/api/workbook-imports" + query).file(file()).with(api.as().person(director))));
+        return JsonMapper.shared()
+                .readTree(Answer.of(
+                        api.mvc(),
+                        201,
+                        multipart("/api/workbook-imports" + query)
+                                .file(file())
+                                .with(api.as().person(director))));
     }
 
     public static JsonNode confirm(Api api, int status, UUID director, JsonNode preview) {
-        return api.call(status, director, "POST /api/workbook-imports/" + preview.path("id").asString() + "/confirm", null);
+        return api.call(
+                status,
+                director,
+                "POST /api/workbook-imports/" + preview.path("id").asString() + "/confirm",
+                null);
     }
 }

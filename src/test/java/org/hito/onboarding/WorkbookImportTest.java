@@ -29,11 +29,15 @@ import tools.jackson.databind.node.ObjectNode;
 @HitoTest
 class WorkbookImportTest {
 
-    private static final String PROJECT_HEADINGS = "Proyecto;Etapa;Tipo;Intervención;Inicio;Fin;Presupuesto;Desembolsado;Fecha de aprobación;Aprobado por";
-    private static final String PLAN_HEADINGS = "Año;Fecha de aprobación;Aprobado por;Eje;Acción;Responsable;Inicio;Fin;Estado;Avance (%)";
-    private static final String INDICATOR_HEADINGS = "Indicador;Unidad;Sentido;Periodicidad;Área;Qué evalúa;Nivel;Línea base;Fecha línea base;Meta;Fecha meta";
+    private static final String PROJECT_HEADINGS =
+            "Proyecto;Etapa;Tipo;Intervención;Inicio;Fin;Presupuesto;Desembolsado;Fecha de aprobación;Aprobado por";
+    private static final String PLAN_HEADINGS =
+            "Año;Fecha de aprobación;Aprobado por;Eje;Acción;Responsable;Inicio;Fin;Estado;Avance (%)";
+    private static final String INDICATOR_HEADINGS =
+            "Indicador;Unidad;Sentido;Periodicidad;Área;Qué evalúa;Nivel;Línea base;Fecha línea base;Meta;Fecha meta";
 
-    @Autowired ApplicationContext beans;
+    @Autowired
+    ApplicationContext beans;
 
     private ArrivalScene scene;
     private LocalDate past;
@@ -55,22 +59,32 @@ class WorkbookImportTest {
         JsonNode imported = cluster.importAndCompare(scene.api, scene.director);
         Stage stage = scene.stage(imported);
 
-        assertThat(scene.creation.waiting(stage)).contains("report-progress", "formulate-project", "report-results", "report-quarter").doesNotContain("plan-year");
-        assertThat(scene.creation.openRound(stage).item().text()).contains("Marca de origen", "Plan de " + scene.today.getYear(), "Línea base de «Indicador 7»");
+        assertThat(scene.creation.waiting(stage))
+                .contains("report-progress", "formulate-project", "report-results", "report-quarter")
+                .doesNotContain("plan-year");
+        assertThat(scene.creation.openRound(stage).item().text())
+                .contains("Marca de origen", "Plan de " + scene.today.getYear(), "Línea base de «Indicador 7»");
         String project = project(stage, SixYearCluster.PROJECTS.get(0));
-        assertThat(scene.money.get("/api/projects/" + project).path("decisions")).isEmpty();
+        assertThat(scene.money.get("/api/projects/" + project).path("decisions"))
+                .isEmpty();
         assertThat(scene.money.page("/projects/" + project)).contains("Lo decidió Junta directiva", "Acta 41");
         String home = "/initiatives/" + stage.initiative();
         assertThat(scene.money.page(home + "/years/" + past.getYear())).contains("Plan importado", "Misión comercial");
-        for (String page : List.of("", "/arrival", "/history", "/results", "/funding", "/projects", "/years", "/arrival/workbook")) {
+        for (String page : List.of(
+                "", "/arrival", "/history", "/results", "/funding", "/projects", "/years", "/arrival/workbook")) {
             assertThat(scene.money.page(home + page)).as(page).doesNotContain("??");
         }
         assertThat(scene.differences()).isEmpty();
 
-        JsonNode annulled = scene.money.annul(200, "import", imported.path("import").asString());
+        JsonNode annulled =
+                scene.money.annul(200, "import", imported.path("import").asString());
 
         assertThat(annulled.path("kept")).isEmpty();
-        assertThat(scene.money.get("/api/records/initiative/" + stage.initiative()).path("annulment").isObject()).isTrue();
+        assertThat(scene.money
+                        .get("/api/records/initiative/" + stage.initiative())
+                        .path("annulment")
+                        .isObject())
+                .isTrue();
         assertThat(scene.money.get("/api/actors?q=" + scene.mark).path("items")).isEmpty();
         assertThat(scene.money.page(home + "/history")).doesNotContain("??");
         assertThat(scene.differences()).isEmpty();
@@ -88,8 +102,11 @@ class WorkbookImportTest {
         assertThat(scene.money.annul(200, "import", batch).path("kept")).isEmpty();
 
         assertThat(figures(stage)).isEqualTo(before);
-        assertThat(scene.money.get("/api/rounds/" + round).path("status").asString()).isEqualTo("WITHDRAWN");
-        assertThat(scene.creation.waiting(stage)).contains("plan-year").doesNotContain("report-quarter", "report-progress");
+        assertThat(scene.money.get("/api/rounds/" + round).path("status").asString())
+                .isEqualTo("WITHDRAWN");
+        assertThat(scene.creation.waiting(stage))
+                .contains("plan-year")
+                .doesNotContain("report-quarter", "report-progress");
         assertThat(scene.differences()).isEmpty();
         scene.add(stage, smallPast());
         assertThat(scene.differences()).isEmpty();
@@ -99,17 +116,25 @@ class WorkbookImportTest {
     void noMoneyIsReleasedUntilTheCouncilConfirmsEvenIfTheImportIsAnnulled() {
         Stage stage = scene.arrived();
         String batch = scene.add(stage, project(new TestWorkbook(), past, "En ejecución"));
-        scene.creation.workOn(stage, "report-progress", data -> ((ObjectNode) data.at("/deliverables/0")).put("status", "IN_PROGRESS"));
-        assertThatThrownBy(() -> scene.creation.workOn(stage, "decide-gate")).hasMessageContaining("past-not-confirmed");
+        scene.creation.workOn(stage, "report-progress", data -> ((ObjectNode) data.at("/deliverables/0"))
+                .put("status", "IN_PROGRESS"));
+        assertThatThrownBy(() -> scene.creation.workOn(stage, "decide-gate"))
+                .hasMessageContaining("past-not-confirmed");
 
-        assertThat(scene.money.annul(200, "import", batch).path("kept").findValuesAsString("title")).containsExactly("Marca");
+        assertThat(scene.money.annul(200, "import", batch).path("kept").findValuesAsString("title"))
+                .containsExactly("Marca");
         scene.creation.council(stage, Vote.RETURN);
-        assertThatThrownBy(() -> scene.creation.workOn(stage, "decide-gate")).hasMessageContaining("past-not-confirmed");
+        assertThatThrownBy(() -> scene.creation.workOn(stage, "decide-gate"))
+                .hasMessageContaining("past-not-confirmed");
 
         scene.money.post(200, "/api/initiatives/" + stage.initiative() + "/arrival/ask", Map.of());
         scene.creation.council(stage, Vote.APPROVE);
         scene.creation.workOn(stage, "decide-gate");
-        assertThat(scene.money.get("/api/projects/" + project(stage, "Marca")).at("/decisions/0/released").asLong()).isEqualTo(600);
+        assertThat(scene.money
+                        .get("/api/projects/" + project(stage, "Marca"))
+                        .at("/decisions/0/released")
+                        .asLong())
+                .isEqualTo(600);
         assertThat(scene.differences()).isEmpty();
     }
 
@@ -134,27 +159,45 @@ class WorkbookImportTest {
     @Test
     void importedWorkContinuesToItsEnd() {
         Stage stage = scene.arrived();
-        scene.add(stage, plan(project(new TestWorkbook(), past, "En cierre"), scene.today.getYear(), past, "Terminada", ""));
+        scene.add(
+                stage,
+                plan(project(new TestWorkbook(), past, "En cierre"), scene.today.getYear(), past, "Terminada", ""));
         scene.creation.council(stage, Vote.APPROVE);
 
         scene.creation.workOn(stage, "report-results");
         scene.creation.workOn(stage, "decide-gate");
         scene.creation.workOn(stage, "report-quarter");
 
-        assertThat(scene.money.get("/api/projects/" + project(stage, "Marca")).path("status").asString()).isEqualTo("CLOSED");
+        assertThat(scene.money
+                        .get("/api/projects/" + project(stage, "Marca"))
+                        .path("status")
+                        .asString())
+                .isEqualTo("CLOSED");
         assertThat(scene.differences()).isEmpty();
     }
 
     @Test
     void decisionsFromTheDayOfArrivalOnAreRefusedWithTheirCells() {
         Stage stage = scene.arrived();
-        TestWorkbook late = indicator(plan(project(new TestWorkbook(), scene.today, "En ejecución"), scene.today.getYear(), scene.today, "En curso", 0.5), scene.today);
+        TestWorkbook late = indicator(
+                plan(
+                        project(new TestWorkbook(), scene.today, "En ejecución"),
+                        scene.today.getYear(),
+                        scene.today,
+                        "En curso",
+                        0.5),
+                scene.today);
 
         JsonNode preview = scene.preview(stage, late);
 
         assertThat(preview.path("faults"))
-                .extracting(it -> it.path("sheet").asString() + " " + it.path("row").asInt() + " " + it.path("column").asString())
-                .containsExactlyInAnyOrder("Proyectos 2 Fecha de aprobación", "Planes 2 Fecha de aprobación", "Planes 2 Avance (%)", "Indicadores 2 Fecha línea base");
+                .extracting(it -> it.path("sheet").asString() + " "
+                        + it.path("row").asInt() + " " + it.path("column").asString())
+                .containsExactlyInAnyOrder(
+                        "Proyectos 2 Fecha de aprobación",
+                        "Planes 2 Fecha de aprobación",
+                        "Planes 2 Avance (%)",
+                        "Indicadores 2 Fecha línea base");
         TestWorkbook.confirm(scene.api, 409, scene.director, preview);
         assertThat(projects(stage).path("items")).isEmpty();
     }
@@ -180,10 +223,15 @@ class WorkbookImportTest {
                 .sheet("Convenios", "Financiador;Valor;Fecha de firma")
                 .row("Convenios", "Fondo " + scene.mark, 900, past);
 
-        String columns = redirect(multipart("/initiatives/" + stage.initiative() + "/arrival/workbook").file(workbook.file()).with(csrf()).with(scene.api.as().visitor(scene.director)));
+        String columns = redirect(multipart("/initiatives/" + stage.initiative() + "/arrival/workbook")
+                .file(workbook.file())
+                .with(csrf())
+                .with(scene.api.as().visitor(scene.director)));
         assertThat(scene.money.page(columns)).contains("all.pledges.source", "Origen de los recursos");
         String preview = submit(columns + "?all.pledges.source=COOPERATION");
-        assertThat(scene.money.page(preview)).contains("cambia de 12 a 14", "Recursos por año", "31 de diciembre").doesNotContain("??", "Continuar en el formulario");
+        assertThat(scene.money.page(preview))
+                .contains("cambia de 12 a 14", "Recursos por año", "31 de diciembre")
+                .doesNotContain("??", "Continuar en el formulario");
 
         assertThat(submit(preview + "/confirm")).endsWith("/arrival");
         assertThat(scene.get(stage, "/status").at("/money/0/pledged").asLong()).isEqualTo(900);
@@ -204,28 +252,67 @@ class WorkbookImportTest {
     }
 
     private TestWorkbook project(TestWorkbook workbook, LocalDate decided, String stage) {
-        return workbook.sheet("Proyectos", PROJECT_HEADINGS).row("Proyectos", "Marca", stage, "Red de empresas", "Una a una", past, scene.today.plusYears(1), 1000, 400, decided, "Junta");
+        return workbook.sheet("Proyectos", PROJECT_HEADINGS)
+                .row(
+                        "Proyectos",
+                        "Marca",
+                        stage,
+                        "Red de empresas",
+                        "Una a una",
+                        past,
+                        scene.today.plusYears(1),
+                        1000,
+                        400,
+                        decided,
+                        "Junta");
     }
 
-    private static TestWorkbook plan(TestWorkbook workbook, int year, LocalDate approved, String status, Object progress) {
+    private static TestWorkbook plan(
+            TestWorkbook workbook, int year, LocalDate approved, String status, Object progress) {
         LocalDate start = LocalDate.of(year, 1, 1);
-        return workbook.sheet("Planes", PLAN_HEADINGS).row("Planes", year, approved, "Junta", "Innovación", "Rueda", "Ana", start, start, status, progress);
+        return workbook.sheet("Planes", PLAN_HEADINGS)
+                .row("Planes", year, approved, "Junta", "Innovación", "Rueda", "Ana", start, start, status, progress);
     }
 
     private TestWorkbook indicator(TestWorkbook workbook, LocalDate baselineDay) {
-        return workbook.sheet("Indicadores", INDICATOR_HEADINGS).row("Indicadores", "Sacos", "sacos", "Aumentar", "Anual", "Exportaciones", "El cluster", "Final", 10, baselineDay, 20, scene.today.plusYears(1));
+        return workbook.sheet("Indicadores", INDICATOR_HEADINGS)
+                .row(
+                        "Indicadores",
+                        "Sacos",
+                        "sacos",
+                        "Aumentar",
+                        "Anual",
+                        "Exportaciones",
+                        "El cluster",
+                        "Final",
+                        10,
+                        baselineDay,
+                        20,
+                        scene.today.plusYears(1));
     }
 
     private TestWorkbook measurement(TestWorkbook workbook, int value) {
-        return workbook.sheet("Mediciones", "Indicador;Fecha;Valor").row("Mediciones", "Sacos", past.plusYears(1), value);
+        return workbook.sheet("Mediciones", "Indicador;Fecha;Valor")
+                .row("Mediciones", "Sacos", past.plusYears(1), value);
     }
 
     private String project(Stage stage, String name) {
-        return projects(stage).path("items").valueStream().filter(it -> it.path("name").asString().equals(name)).findFirst().orElseThrow().path("id").asString();
+        return projects(stage)
+                .path("items")
+                .valueStream()
+                .filter(it -> it.path("name").asString().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .path("id")
+                .asString();
     }
 
     private List<JsonNode> figures(Stage stage) {
-        return Stream.concat(Stream.of(projects(stage)), Stream.of("/status", "/indicators", "/years", "/movements", "/actors").map(it -> scene.get(stage, it))).toList();
+        return Stream.concat(
+                        Stream.of(projects(stage)),
+                        Stream.of("/status", "/indicators", "/years", "/movements", "/actors")
+                                .map(it -> scene.get(stage, it)))
+                .toList();
     }
 
     private JsonNode projects(Stage stage) {
@@ -233,7 +320,12 @@ class WorkbookImportTest {
     }
 
     private void upload(int status, UUID user, UUID initiative) {
-        Answer.of(scene.api.mvc(), status, multipart("/api/workbook-imports?initiative=" + initiative).file(smallPast().file()).with(scene.api.as().person(user)));
+        Answer.of(
+                scene.api.mvc(),
+                status,
+                multipart("/api/workbook-imports?initiative=" + initiative)
+                        .file(smallPast().file())
+                        .with(scene.api.as().person(user)));
     }
 
     private String submit(String path) throws Exception {
@@ -241,6 +333,12 @@ class WorkbookImportTest {
     }
 
     private String redirect(RequestBuilder request) throws Exception {
-        return scene.api.mvc().perform(request).andExpect(status().is3xxRedirection()).andReturn().getResponse().getRedirectedUrl();
+        return scene.api
+                .mvc()
+                .perform(request)
+                .andExpect(status().is3xxRedirection())
+                .andReturn()
+                .getResponse()
+                .getRedirectedUrl();
     }
 }

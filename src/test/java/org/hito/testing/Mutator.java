@@ -57,11 +57,14 @@ public final class Mutator {
         try {
             parser.read(input);
         } catch (ProblemException explained) {
-            assertThat(explained.status().is4xxClientError()).as("seed %d", seed).isTrue();
+            assertThat(explained.status().is4xxClientError())
+                    .as("seed %d", seed)
+                    .isTrue();
         } catch (Exception | StackOverflowError crash) {
             throw new AssertionError(
                     "Seed %d gives %s at %s%s"
-                            .formatted(seed, crash, crash.getStackTrace()[0], input instanceof String ? ": " + input : ""),
+                            .formatted(
+                                    seed, crash, crash.getStackTrace()[0], input instanceof String ? ": " + input : ""),
                     crash);
         }
     }
@@ -92,7 +95,8 @@ public final class Mutator {
     public byte[] bytes(byte[] valid) {
         byte[] damaged = Arrays.copyOf(valid, random.nextInt(8) == 0 ? 1 + random.nextInt(valid.length) : valid.length);
         for (int changes = 1 + random.nextInt(6); changes > 0; changes--) {
-            damaged[random.nextInt(damaged.length)] = pick(List.of(0, 0x7f, 0xff, random.nextInt())).byteValue();
+            damaged[random.nextInt(damaged.length)] =
+                    pick(List.of(0, 0x7f, 0xff, random.nextInt())).byteValue();
         }
         return damaged;
     }
@@ -114,8 +118,9 @@ public final class Mutator {
         List<String> read = parts.keySet().stream()
                 .filter(it -> it.matches(".*(sheet\\d+|workbook|content|styles|Strings|manifest)\\.xml|.*\\.rels"))
                 .toList();
-        List<String> tables =
-                read.stream().filter(it -> it.matches(".*(sheet\\d+|content)\\.xml")).toList();
+        List<String> tables = read.stream()
+                .filter(it -> it.matches(".*(sheet\\d+|content)\\.xml"))
+                .toList();
         parts.compute(
                 pick(random.nextBoolean() ? read : tables),
                 (name, part) -> part == null || random.nextInt(20) == 0 ? null : asText(part));

@@ -36,7 +36,16 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
     private final Moments moments;
     private final MessageSource texts;
 
-    ImportAnnulment(ImportBatches batches, ObjectProvider<ImportKind> kinds, ObjectProvider<ImportReversal> reversals, ObjectProvider<ImportApproval> approvals, UnchangedRecords unchanged, AnyRecords records, Annulments annulments, Moments moments, MessageSource texts) {
+    ImportAnnulment(
+            ImportBatches batches,
+            ObjectProvider<ImportKind> kinds,
+            ObjectProvider<ImportReversal> reversals,
+            ObjectProvider<ImportApproval> approvals,
+            UnchangedRecords unchanged,
+            AnyRecords records,
+            Annulments annulments,
+            Moments moments,
+            MessageSource texts) {
         this.batches = batches;
         this.kinds = kinds;
         this.reversals = reversals;
@@ -109,7 +118,7 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
 
     @Override
     public void annul(ImportBatch batch, String grounds) {
-        
+
         List<ImportItem> items = batches.lastFirst(batch.id());
         int kept = 0;
         int from = 0;
@@ -127,7 +136,10 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
                 .with("reversed", items.size() - kept)
                 .with("kept", kept);
         annulments.add(type(), batch.id(), grounds, null, entry);
-        Set<String> keptTypes = batches.counts(batch.id()).stream().filter(it -> it.kept() > 0).map(ImportBatches.Count::type).collect(Collectors.toSet());
+        Set<String> keptTypes = batches.counts(batch.id()).stream()
+                .filter(it -> it.kept() > 0)
+                .map(ImportBatches.Count::type)
+                .collect(Collectors.toSet());
         approvals.forEach(it -> it.annulled(batch, grounds, keptTypes));
     }
 
@@ -147,15 +159,19 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
                 .map(it -> {
                     ImportReversal.Link link = link(it.type(), it.record())
                             .orElseGet(() -> new ImportReversal.Link(text("record-type." + it.type()), batch.page()));
-                    return new KeptRecord(it.type(), it.record(), link.title(), link.path(), it.kept().name());
+                    return new KeptRecord(
+                            it.type(),
+                            it.record(),
+                            link.title(),
+                            link.path(),
+                            it.kept().name());
                 })
                 .toList();
     }
 
     private Optional<ImportReversal.Link> link(String type, UUID id) {
-        return reversal(type)
-                .flatMap(it -> it.link(id))
-                .or(() -> records.find(type, id).map(it -> new ImportReversal.Link(it.title(), it.page())));
+        return reversal(type).flatMap(it -> it.link(id)).or(() -> records.find(type, id)
+                .map(it -> new ImportReversal.Link(it.title(), it.page())));
     }
 
     private Optional<ImportReversal> reversal(String type) {
@@ -163,7 +179,10 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
     }
 
     private ImportKind kind(ImportBatch batch) {
-        return kinds.stream().filter(it -> it.name().equals(batch.kind())).findFirst().orElseThrow();
+        return kinds.stream()
+                .filter(it -> it.name().equals(batch.kind()))
+                .findFirst()
+                .orElseThrow();
     }
 
     private String text(String key) {

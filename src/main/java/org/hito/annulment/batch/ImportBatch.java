@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param initiative null if its records belong to the whole community
  * @param fileName empty for pasted text
  */
-public record ImportBatch(
-        UUID id, String kind, @Nullable UUID initiative, String fileName, UUID person, Instant at) {
+public record ImportBatch(UUID id, String kind, @Nullable UUID initiative, String fileName, UUID person, Instant at) {
 
     /** The record type in the API. */
     public static final String TYPE = "import";

@@ -42,6 +42,7 @@ class ImportBatchRecords implements RecordDeclaration {
                 .notCompared(
                         "the list of the records that an import stored",
                         "It only guides an annulment. The records and their annulments are compared.")
-                .comparedBy(() -> List.of(Annulments.comparison(rows, ImportBatch.TYPE, ANNULLED, PAGE, BATCH, batches))));
+                .comparedBy(
+                        () -> List.of(Annulments.comparison(rows, ImportBatch.TYPE, ANNULLED, PAGE, BATCH, batches))));
     }
 }

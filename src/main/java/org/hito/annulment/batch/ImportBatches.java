@@ -81,7 +81,10 @@ public class ImportBatches {
 
     /** The caller applies the read rule. */
     public Optional<ImportBatch> find(UUID id) {
-        return jdbc.sql("SELECT * FROM import_batch WHERE id = ?").param(id).query(ROW).optional();
+        return jdbc.sql("SELECT * FROM import_batch WHERE id = ?")
+                .param(id)
+                .query(ROW)
+                .optional();
     }
 
     /** The latest imports of a kind, the newest first. The caller applies the read rule. */
@@ -112,7 +115,10 @@ public class ImportBatches {
     }
 
     void lock(UUID id) {
-        jdbc.sql("SELECT id FROM import_batch WHERE id = ? FOR UPDATE").param(id).query().listOfRows();
+        jdbc.sql("SELECT id FROM import_batch WHERE id = ? FOR UPDATE")
+                .param(id)
+                .query()
+                .listOfRows();
     }
 
     List<ImportItem> lastFirst(UUID batch) {
@@ -137,11 +143,14 @@ public class ImportBatches {
 
     /** The values were needed only to restore them, and may be personal data. */
     void forgetReplacedValues(UUID batch) {
-        jdbc.sql("UPDATE import_item SET replaced = '' WHERE batch = ? AND replaced <> ''").param(batch).update();
+        jdbc.sql("UPDATE import_item SET replaced = '' WHERE batch = ? AND replaced <> ''")
+                .param(batch)
+                .update();
     }
 
     List<KeptItem> kept(UUID batch, int limit) {
-        return jdbc.sql("SELECT type, record, kept FROM import_item WHERE batch = ? AND kept IS NOT NULL ORDER BY position LIMIT ?")
+        return jdbc.sql(
+                        "SELECT type, record, kept FROM import_item WHERE batch = ? AND kept IS NOT NULL ORDER BY position LIMIT ?")
                 .params(batch, limit)
                 .query(Rows.of(KeptItem.class))
                 .list();

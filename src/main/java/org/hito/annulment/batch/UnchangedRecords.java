@@ -70,6 +70,7 @@ public class UnchangedRecords {
     /** Whether a correction of the record still counts. */
     private boolean isReplaced(Annulment annulment) {
         UUID next = annulment.replacedBy();
-        return next != null && annulments.find(annulment.type(), next).map(this::isReplaced).orElse(true);
+        return next != null
+                && annulments.find(annulment.type(), next).map(this::isReplaced).orElse(true);
     }
 }

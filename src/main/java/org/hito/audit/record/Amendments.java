@@ -35,7 +35,8 @@ public class Amendments {
 
         private void add(Comparison comparison, Comparison.Row row) {
             Stream.concat(comparison.ids().stream(), comparison.fields().stream())
-                    .forEach(field -> values.computeIfAbsent(field, it -> new ArrayList<>()).add(row.values().get(field)));
+                    .forEach(field -> values.computeIfAbsent(field, it -> new ArrayList<>())
+                            .add(row.values().get(field)));
         }
 
         private List<@Nullable Object> of(String field) {

@@ -23,7 +23,15 @@ class ArrivalRecords implements RecordDeclaration {
                         "They were made outside Hito. The initiative and its milestones are compared.")
                 .parts("creation_arrival_milestone", "creation_arrival_import")
                 .readableBy(READERS)
-                .events(ContinuePhase.EVENT, ImportDecided.ANNULMENT_APPLIED, ImportDecided.ANNULMENT_NOT_APPLIED, ImportDecided.ANNULMENT_REFUSED, ImportDecided.CONFIRMED, ImportDecided.REFUSED, ImportQuestions.ANNULMENT_ASKED, ImportQuestions.ASKED,
+                .events(
+                        ContinuePhase.EVENT,
+                        ImportDecided.ANNULMENT_APPLIED,
+                        ImportDecided.ANNULMENT_NOT_APPLIED,
+                        ImportDecided.ANNULMENT_REFUSED,
+                        ImportDecided.CONFIRMED,
+                        ImportDecided.REFUSED,
+                        ImportQuestions.ANNULMENT_ASKED,
+                        ImportQuestions.ASKED,
                         "initiative.arrival-confirmed",
                         "initiative.arrival-refused",
                         "initiative.brought-in",

@@ -61,7 +61,9 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
             PutToVote council,
             Trail trail,
             Moments moments,
-            MessageSource texts, PastImports imports, ImportQuestions questions) {
+            MessageSource texts,
+            PastImports imports,
+            ImportQuestions questions) {
         this.arrivals = arrivals;
         this.initiatives = initiatives;
         this.access = access;
@@ -80,7 +82,10 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
         Arrival arrival = subject.arrival();
         return access.permission(initiative, TeamRole.DIRECTOR)
                 .and(initiative.status().work())
-                .unless(!arrival.confirmation().canBeAsked() && unasked(initiative.id()).isEmpty(), () -> StateMoved.slip("problem.arrival-asked"))
+                .unless(
+                        !arrival.confirmation().canBeAsked()
+                                && unasked(initiative.id()).isEmpty(),
+                        () -> StateMoved.slip("problem.arrival-asked"))
                 .unless(council(initiative) == null, () -> new StateMoved("problem.arrival-no-council"));
     }
 
@@ -103,7 +108,9 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
     }
 
     private List<PastImport> unasked(UUID initiative) {
-        return imports.of(initiative).stream().filter(it -> it.isPending() && it.confirmation().canBeAsked()).toList();
+        return imports.of(initiative).stream()
+                .filter(it -> it.isPending() && it.confirmation().canBeAsked())
+                .toList();
     }
 
     /**
@@ -154,7 +161,9 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
     private void putToVote(Initiative initiative, Arrival arrival) {
         UUID id = initiative.id();
         List<PastImport> included = imports.of(id).stream()
-                .filter(it -> it.confirmation().canBeAsked() || (it.confirmation() == Arrival.Confirmation.ASKED && Objects.equals(it.item(), arrival.item())))
+                .filter(it -> it.confirmation().canBeAsked()
+                        || (it.confirmation() == Arrival.Confirmation.ASKED
+                                && Objects.equals(it.item(), arrival.item())))
                 .toList();
         UUID item = council.execute(new Question(
                 Objects.requireNonNull(initiative.body()),
@@ -170,7 +179,7 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
                 initiative.directing(),
                 arrival.item()));
         arrivals.asked(id, item);
-included.forEach(it -> imports.update(it, Arrival.Confirmation.ASKED, item));
+        included.forEach(it -> imports.update(it, Arrival.Confirmation.ASKED, item));
         TrailEntry asked = TrailEntry.of(AuditStream.initiative(id), "initiative.confirmation-asked")
                 .with("item", item.toString());
         trail.record(InitiativeBodies.told(asked, initiative));
@@ -190,7 +199,7 @@ included.forEach(it -> imports.update(it, Arrival.Confirmation.ASKED, item));
                         it.decidedBy())));
         lines.add(say("creation.arrival.item.where"));
         lines.add(say("creation.arrival.item.request"));
-lines.addAll(questions.describe(included));
+        lines.addAll(questions.describe(included));
         return String.join("\n", lines);
     }
 

@@ -72,7 +72,8 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
             JsonMapper json,
             FormSubmission submission,
             KnownNames known,
-            ActorTaxIds taxIds, AskToConfirm askToConfirm) {
+            ActorTaxIds taxIds,
+            AskToConfirm askToConfirm) {
         this.bringIn = bringIn;
         this.dates = dates;
         this.around = around;

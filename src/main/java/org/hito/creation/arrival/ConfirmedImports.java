@@ -27,7 +27,14 @@ class ConfirmedImports implements ImportApproval {
     private final Initiatives initiatives;
     private final CurrentActor actor;
 
-    ConfirmedImports(PastImports imports, ArrivalRegister arrivals, ImportQuestions questions, AskToConfirm ask, RoundsOfInitiative rounds, Initiatives initiatives, CurrentActor actor) {
+    ConfirmedImports(
+            PastImports imports,
+            ArrivalRegister arrivals,
+            ImportQuestions questions,
+            AskToConfirm ask,
+            RoundsOfInitiative rounds,
+            Initiatives initiatives,
+            CurrentActor actor) {
         this.imports = imports;
         this.arrivals = arrivals;
         this.questions = questions;
@@ -39,7 +46,9 @@ class ConfirmedImports implements ImportApproval {
 
     @Override
     public boolean isNeeded(ImportBatch batch) {
-        return imports.find(batch.id()).filter(it -> it.confirmation() == Arrival.Confirmation.CONFIRMED).isPresent();
+        return imports.find(batch.id())
+                .filter(it -> it.confirmation() == Arrival.Confirmation.CONFIRMED)
+                .isPresent();
     }
 
     @Override

@@ -52,10 +52,32 @@ public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
     private static final String LAST_STEP = "lastStep";
 
     private static final Set<String> STUDY_STEPS = Set.of(
-            "UserTask_FormulateHypothesis", "UserTask_AssessEnvironment", "UserTask_IdentifyActors", "UserTask_ConveneActors", "UserTask_BenchmarkExperiences", "UserTask_RecordCommitments",
-            "UserTask_DescribeBackground", "UserTask_CharacteriseCluster", "UserTask_IdentifyMarkets", "UserTask_IdentifyCriticalActivities", "UserTask_ValidateActivity", "Gateway_ActivityValidated", "UserTask_MapCluster", "UserTask_DefineVision", "UserTask_WriteNarrative",
-            "UserTask_AssessInstitutions", "UserTask_SecureResources", "UserTask_DesignOrganisation", "UserTask_DefineGovernance", "UserTask_AlignInterests", "UserTask_PlanActions",
-            "UserTask_PromoteInitiative", "UserTask_PrioritiseActivities", "UserTask_ScheduleActivities", "UserTask_PlanCommunication", "UserTask_LinkBeneficiaries");
+            "UserTask_FormulateHypothesis",
+            "UserTask_AssessEnvironment",
+            "UserTask_IdentifyActors",
+            "UserTask_ConveneActors",
+            "UserTask_BenchmarkExperiences",
+            "UserTask_RecordCommitments",
+            "UserTask_DescribeBackground",
+            "UserTask_CharacteriseCluster",
+            "UserTask_IdentifyMarkets",
+            "UserTask_IdentifyCriticalActivities",
+            "UserTask_ValidateActivity",
+            "Gateway_ActivityValidated",
+            "UserTask_MapCluster",
+            "UserTask_DefineVision",
+            "UserTask_WriteNarrative",
+            "UserTask_AssessInstitutions",
+            "UserTask_SecureResources",
+            "UserTask_DesignOrganisation",
+            "UserTask_DefineGovernance",
+            "UserTask_AlignInterests",
+            "UserTask_PlanActions",
+            "UserTask_PromoteInitiative",
+            "UserTask_PrioritiseActivities",
+            "UserTask_ScheduleActivities",
+            "UserTask_PlanCommunication",
+            "UserTask_LinkBeneficiaries");
 
     record Study(String lastStep, String study, LocalDate finishedOn, List<String> files) {}
 
@@ -69,7 +91,16 @@ public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
     private final Trail trail;
     private final MessageSource texts;
 
-    ContinuePhase(InitiativeAccess access, Initiatives initiatives, StepSkips skips, FormEntries entries, CommunityCalendar calendar, CurrentActor actor, Clock clock, Trail trail, MessageSource texts) {
+    ContinuePhase(
+            InitiativeAccess access,
+            Initiatives initiatives,
+            StepSkips skips,
+            FormEntries entries,
+            CommunityCalendar calendar,
+            CurrentActor actor,
+            Clock clock,
+            Trail trail,
+            MessageSource texts) {
         this.access = access;
         this.initiatives = initiatives;
         this.skips = skips;
@@ -92,18 +123,28 @@ public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
     public Permission precondition(ArrivalSubject subject) {
         Initiative initiative = subject.initiative();
         boolean attached = entries.newest(initiative.id(), "attach-study").isPresent();
-        return Permission.granted().unless(attached || steps(subject).isEmpty(), () -> new StateMoved("problem.arrival-no-steps"));
+        return Permission.granted()
+                .unless(attached || steps(subject).isEmpty(), () -> new StateMoved("problem.arrival-no-steps"));
     }
 
     /** Empty once the milestone of that phase has been submitted. */
     private List<StepSkips.SkippableStep> steps(ArrivalSubject subject) {
         Phase phase = subject.arrival().phase();
-        return phase == null || subject.initiative().milestone(phase).round() > 0 ? List.of() : skips.ahead(PhaseModels.process(phase), subject.initiative().id().toString(), STUDY_STEPS);
+        return phase == null || subject.initiative().milestone(phase).round() > 0
+                ? List.of()
+                : skips.ahead(
+                        PhaseModels.process(phase), subject.initiative().id().toString(), STUDY_STEPS);
     }
 
     @Override
     public FormPrefill prefill(ArrivalSubject subject) {
-        return new FormPrefill(null, Map.of("steps", steps(subject).stream().map(it -> new FormOption(it.element(), it.name())).toList()));
+        return new FormPrefill(
+                null,
+                Map.of(
+                        "steps",
+                        steps(subject).stream()
+                                .map(it -> new FormOption(it.element(), it.name()))
+                                .toList()));
     }
 
     @Override
@@ -111,13 +152,23 @@ public class ContinuePhase implements FormCommand<ArrivalSubject, Arrival> {
         Arrival arrival = subject.arrival();
         UUID id = initiatives.change(arrival.initiative(), it -> it).id();
         LocalDate arrivedOn = calendar.dayOf(arrival.broughtAt());
-        Study study = input.validate(Study.class, answers -> answers.day("finishedOn").filter(arrivedOn::isBefore).map(it -> FieldError.notAfter("finishedOn", arrivedOn)).stream().toList());
+        Study study =
+                input.validate(Study.class, answers -> answers
+                        .day("finishedOn")
+                        .filter(arrivedOn::isBefore)
+                        .map(it -> FieldError.notAfter("finishedOn", arrivedOn))
+                        .stream()
+                        .toList());
         String process = PhaseModels.process(Objects.requireNonNull(arrival.phase()));
         ObjectNode shown = input.data().deepCopy();
         shown.remove(LAST_STEP);
         entries.bring(id, process, input.form().form(), shown, actor.person(), clock.instant());
-        trail.record(TrailEntry.of(AuditStream.initiative(id), EVENT).with("study", study.study()).with("day", study.finishedOn().toString()).evidence(input.evidence()));
-        String grounds = texts.getMessage("creation.arrival.study.waiver", new Object[] {study.study()}, LocaleContextHolder.getLocale());
+        trail.record(TrailEntry.of(AuditStream.initiative(id), EVENT)
+                .with("study", study.study())
+                .with("day", study.finishedOn().toString())
+                .evidence(input.evidence()));
+        String grounds = texts.getMessage(
+                "creation.arrival.study.waiver", new Object[] {study.study()}, LocaleContextHolder.getLocale());
         skips.skip(id, process, STUDY_STEPS, study.lastStep(), grounds);
         return arrival;
     }

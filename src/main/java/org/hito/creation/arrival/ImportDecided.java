@@ -44,7 +44,16 @@ class ImportDecided {
     private final CurrentActor actor;
     private final Trail trail;
 
-    ImportDecided(PastImports imports, ImportBatches batches, ImportAnnulment annulment, Successions successions, Initiatives initiatives, Team team, Notices notices, CurrentActor actor, Trail trail) {
+    ImportDecided(
+            PastImports imports,
+            ImportBatches batches,
+            ImportAnnulment annulment,
+            Successions successions,
+            Initiatives initiatives,
+            Team team,
+            Notices notices,
+            CurrentActor actor,
+            Trail trail) {
         this.imports = imports;
         this.batches = batches;
         this.annulment = annulment;
@@ -68,7 +77,8 @@ class ImportDecided {
             if (asked.equals(past.annulmentItem())) {
                 decideAnnulment(past, approved);
             } else {
-                imports.update(past, approved ? Arrival.Confirmation.CONFIRMED : Arrival.Confirmation.REFUSED, event.item());
+                imports.update(
+                        past, approved ? Arrival.Confirmation.CONFIRMED : Arrival.Confirmation.REFUSED, event.item());
                 if (!past.summary().isEmpty()) {
                     announce(past, approved ? CONFIRMED : REFUSED);
                 }
@@ -92,7 +102,8 @@ class ImportDecided {
             announce(past, ANNULMENT_NOT_APPLIED);
         } else {
             actor.as(Actor.person(person), () -> {
-                annulment.annul(batches.find(past.batch()).orElseThrow(), Objects.requireNonNull(past.annulmentGrounds()));
+                annulment.annul(
+                        batches.find(past.batch()).orElseThrow(), Objects.requireNonNull(past.annulmentGrounds()));
                 return true;
             });
             announce(past, ANNULMENT_APPLIED);
@@ -101,7 +112,12 @@ class ImportDecided {
 
     private void announce(PastImport past, String event) {
         UUID id = past.initiative();
-        trail.record(TrailEntry.of(AuditStream.initiative(id), event).with("batch", past.batch().toString()));
-        notices.put(List.of(Notices.key(TeamRole.DIRECTOR.modelName(), id)), event, Map.of("name", initiatives.get(id).name(), "path", "/initiatives/" + id + "/arrival"), id);
+        trail.record(TrailEntry.of(AuditStream.initiative(id), event)
+                .with("batch", past.batch().toString()));
+        notices.put(
+                List.of(Notices.key(TeamRole.DIRECTOR.modelName(), id)),
+                event,
+                Map.of("name", initiatives.get(id).name(), "path", "/initiatives/" + id + "/arrival"),
+                id);
     }
 }

@@ -45,8 +45,15 @@ class ImportQuestions implements ComposedTitles {
 
     /** The part of a question that lists the decisions of these imports. Empty if they brought none. */
     List<String> describe(List<PastImport> all) {
-        List<String> decisions = all.stream().flatMap(it -> it.summary().lines()).map(it -> "• " + it).toList();
-        return decisions.isEmpty() ? List.of() : Stream.of(List.of(say(LEAD)), decisions, List.of(say(REQUEST))).flatMap(List::stream).toList();
+        List<String> decisions = all.stream()
+                .flatMap(it -> it.summary().lines())
+                .map(it -> "• " + it)
+                .toList();
+        return decisions.isEmpty()
+                ? List.of()
+                : Stream.of(List.of(say(LEAD)), decisions, List.of(say(REQUEST)))
+                        .flatMap(List::stream)
+                        .toList();
     }
 
     /** Opens a vote on these imports alone. */
@@ -56,18 +63,38 @@ class ImportQuestions implements ComposedTitles {
     }
 
     UUID askToAnnul(Initiative initiative, PastImport past, String grounds) {
-        return ask(initiative, ANNUL, Stream.concat(Stream.of(say(ANNULMENT_REQUEST, grounds)), past.summary().lines().map(it -> "• " + it)).toList(), ANNULMENT_ASKED);
+        return ask(
+                initiative,
+                ANNUL,
+                Stream.concat(
+                                Stream.of(say(ANNULMENT_REQUEST, grounds)),
+                                past.summary().lines().map(it -> "• " + it))
+                        .toList(),
+                ANNULMENT_ASKED);
     }
 
     private UUID ask(Initiative initiative, String title, List<String> lines, String event) {
-        UUID item = council.execute(new Question(Objects.requireNonNull(initiative.body()), ItemKind.STRATEGIC, initiative.id(), null, 1, say(title) + " " + initiative.name(), String.join("\n", lines), List.of(), List.of(), initiative.directing()));
-        trail.record(TrailEntry.of(AuditStream.initiative(initiative.id()), event).with("item", item.toString()));
+        UUID item = council.execute(new Question(
+                Objects.requireNonNull(initiative.body()),
+                ItemKind.STRATEGIC,
+                initiative.id(),
+                null,
+                1,
+                say(title) + " " + initiative.name(),
+                String.join("\n", lines),
+                List.of(),
+                List.of(),
+                initiative.directing()));
+        trail.record(
+                TrailEntry.of(AuditStream.initiative(initiative.id()), event).with("item", item.toString()));
         return item;
     }
 
     @Override
     public List<String> beginnings(Locale language) {
-        return Stream.of(CONFIRM, ANNUL).map(it -> texts.getMessage(it, null, language) + " ").toList();
+        return Stream.of(CONFIRM, ANNUL)
+                .map(it -> texts.getMessage(it, null, language) + " ")
+                .toList();
     }
 
     @Override

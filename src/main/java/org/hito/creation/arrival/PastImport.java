@@ -10,7 +10,15 @@ import org.jspecify.annotations.Nullable;
  * @param item the question in which the council was last asked to confirm it, or null
  * @param annulmentItem the undecided question whether to annul it, or null
  */
-public record PastImport(UUID batch, UUID initiative, String summary, Arrival.Confirmation confirmation, @Nullable UUID item, @Nullable UUID annulmentItem, @Nullable String annulmentGrounds, @Nullable UUID annulmentAskedBy) {
+public record PastImport(
+        UUID batch,
+        UUID initiative,
+        String summary,
+        Arrival.Confirmation confirmation,
+        @Nullable UUID item,
+        @Nullable UUID annulmentItem,
+        @Nullable String annulmentGrounds,
+        @Nullable UUID annulmentAskedBy) {
 
     /** Whether it brought decisions that the council has not confirmed. */
     public boolean isPending() {

@@ -35,27 +35,40 @@ public class PastImports {
     }
 
     private List<PastImport> where(String condition, UUID id) {
-        return jdbc.sql("SELECT it.* FROM creation_arrival_import it WHERE " + condition + " ORDER BY it.position").param(id).query(ROW).list();
+        return jdbc.sql("SELECT it.* FROM creation_arrival_import it WHERE " + condition + " ORDER BY it.position")
+                .param(id)
+                .query(ROW)
+                .list();
     }
 
     PastImport add(UUID batch, UUID initiative, String summary) {
-        return jdbc.sql("INSERT INTO creation_arrival_import (batch, initiative, summary, confirmation) VALUES (?, ?, ?, 'OPEN') RETURNING *")
+        return jdbc.sql(
+                        "INSERT INTO creation_arrival_import (batch, initiative, summary, confirmation) VALUES (?, ?, ?, 'OPEN') RETURNING *")
                 .params(batch, initiative, summary)
                 .query(ROW)
                 .single();
     }
 
     void update(PastImport it, Arrival.Confirmation confirmation, UUID item) {
-        jdbc.sql("UPDATE creation_arrival_import SET confirmation = ?, item = ? WHERE batch = ?").params(confirmation.name(), item, it.batch()).update();
+        jdbc.sql("UPDATE creation_arrival_import SET confirmation = ?, item = ? WHERE batch = ?")
+                .params(confirmation.name(), item, it.batch())
+                .update();
     }
 
     /** All three values are null once the council has decided. */
     void annulmentAsked(UUID batch, @Nullable UUID item, @Nullable String grounds, @Nullable UUID person) {
-        jdbc.sql("UPDATE creation_arrival_import SET annulment_item = ?, annulment_grounds = ?, annulment_asked_by = ? WHERE batch = ?")
-                .param(item).param(grounds).param(person).param(batch).update();
+        jdbc.sql(
+                        "UPDATE creation_arrival_import SET annulment_item = ?, annulment_grounds = ?, annulment_asked_by = ? WHERE batch = ?")
+                .param(item)
+                .param(grounds)
+                .param(person)
+                .param(batch)
+                .update();
     }
 
     void delete(UUID batch) {
-        jdbc.sql("DELETE FROM creation_arrival_import WHERE batch = ?").param(batch).update();
+        jdbc.sql("DELETE FROM creation_arrival_import WHERE batch = ?")
+                .param(batch)
+                .update();
     }
 }

@@ -49,7 +49,8 @@ class PlaceAnew {
             Processes processes,
             LifecycleTurn turn,
             NotifyDelay delays,
-            Trail trail, PastImports imports) {
+            Trail trail,
+            PastImports imports) {
         this.rounds = rounds;
         this.arrivals = arrivals;
         this.has = has;
@@ -69,7 +70,10 @@ class PlaceAnew {
                         initiative.milestones().stream().anyMatch(it -> it.round() > 0)
                                 || rounds.askedAboutYears(initiative.id()),
                         () -> new StateMoved("problem.arrival-decided-here"))
-.unless(imports.of(initiative.id()).stream().anyMatch(it -> !it.summary().isEmpty()), () -> new StateMoved("problem.arrival-has-past"));
+                .unless(
+                        imports.of(initiative.id()).stream()
+                                .anyMatch(it -> !it.summary().isEmpty()),
+                        () -> new StateMoved("problem.arrival-has-past"));
     }
 
     /**

@@ -42,11 +42,24 @@ public class CheckMobilisation {
                 new PhaseCheck(PhaseCheck.Kind.ACTOR_KINDS, kinds.met(), missing, missing, "actor-kinds", List.of());
         checks.keep(initiative, Phase.MOBILISATION, round, actorKinds, Map.of("missing", kinds.missing()));
 
-        JsonNode assessment = entries.newest(initiative, "assess-environment").<JsonNode>map(FormEntry::data).orElse(null);
+        JsonNode assessment = entries.newest(initiative, "assess-environment")
+                .<JsonNode>map(FormEntry::data)
+                .orElse(null);
         if (assessment == null) {
             // The table would read missing ratings as "none", and so tell the council something that nobody found.
             List<Reason> unknown = List.of(Reason.of("creation.check.environment-not-assessed"));
-            checks.keep(initiative, Phase.MOBILISATION, round, new PhaseCheck(PhaseCheck.Kind.ENVIRONMENT, false, unknown, unknown, EnvironmentViability.DECISION, List.of()), Map.of());
+            checks.keep(
+                    initiative,
+                    Phase.MOBILISATION,
+                    round,
+                    new PhaseCheck(
+                            PhaseCheck.Kind.ENVIRONMENT,
+                            false,
+                            unknown,
+                            unknown,
+                            EnvironmentViability.DECISION,
+                            List.of()),
+                    Map.of());
             return false;
         }
         var evaluation = decisions.evaluate(

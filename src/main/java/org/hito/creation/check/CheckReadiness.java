@@ -18,9 +18,10 @@ import tools.jackson.databind.node.MissingNode;
 @Component
 public class CheckReadiness {
 
-    private static final List<String> COUNTED_FORMS = List.of("assess-institutions", "secure-resources", "design-organisation", "define-governance", "plan-actions");
+    private static final List<String> COUNTED_FORMS = List.of(
+            "assess-institutions", "secure-resources", "design-organisation", "define-governance", "plan-actions");
 
-private final ActorRegister register;
+    private final ActorRegister register;
     private final FormEntries entries;
     private final Decisions decisions;
     private final PhaseChecks checks;
@@ -38,7 +39,9 @@ private final ActorRegister register;
         var inputs = PhaseReadiness.inputs(register.of(initiative), form -> entered(initiative, form));
         var evaluation = decisions.evaluate(processDefinitionId, PhaseReadiness.DECISION, inputs);
         PhaseCheck found = PhaseReadiness.check(evaluation);
-        boolean complete = found.met() || COUNTED_FORMS.stream().allMatch(it -> entries.newest(initiative, it).isPresent());
+        boolean complete = found.met()
+                || COUNTED_FORMS.stream()
+                        .allMatch(it -> entries.newest(initiative, it).isPresent());
         PhaseCheck readiness = complete ? found : found.precededBy(Reason.of("creation.check.steps-not-entered"));
         checks.keep(initiative, Phase.STRUCTURING, round, readiness, inputs);
         return readiness.met();

@@ -17,7 +17,8 @@ public record PhaseCheck(
 
     /** The same findings after a sentence that qualifies them. */
     PhaseCheck precededBy(Reason caveat) {
-        return new PhaseCheck(kind, met, Stream.concat(Stream.of(caveat), reasons.stream()).toList(), gaps, source, rules);
+        return new PhaseCheck(
+                kind, met, Stream.concat(Stream.of(caveat), reasons.stream()).toList(), gaps, source, rules);
     }
 
     /** What is looked at. */

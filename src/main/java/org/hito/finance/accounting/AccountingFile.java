@@ -59,10 +59,9 @@ final class AccountingFile {
     private final SortedMap<Integer, Message> problems = new TreeMap<>();
     private final List<Integer> leftOut = new ArrayList<>();
 
-    
     AccountingFile(MappedSheet sheet, AccountingSchema schema, MessageSource texts) {
-this.sheet = sheet;
-this.schema = schema;
+        this.sheet = sheet;
+        this.schema = schema;
         this.defaultConcept = Message.of("accounting.default-concept").in(texts);
         sheet.sheet().mustHaveLines();
         if (sheet.sheet().lines().size() > MAX_ROWS) {

@@ -33,7 +33,7 @@ public class AccountingImporter implements Importer {
 
     static final String NAME = "accounting";
 
-private static final String NOT_FOUND = "problem.import-not-found";
+    private static final String NOT_FOUND = "problem.import-not-found";
 
     private final Imports imports;
     private final Contributions contributions;

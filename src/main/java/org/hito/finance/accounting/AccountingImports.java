@@ -38,7 +38,14 @@ public class AccountingImports {
     private final DryRuns dryRuns;
     private final MessageSource texts;
 
-    AccountingImports(LedgerWriter writer, ImportBatches batches, UploadStore uploads, ImportProgress progress, TransactionTemplate transaction, DryRuns dryRuns, MessageSource texts) {
+    AccountingImports(
+            LedgerWriter writer,
+            ImportBatches batches,
+            UploadStore uploads,
+            ImportProgress progress,
+            TransactionTemplate transaction,
+            DryRuns dryRuns,
+            MessageSource texts) {
         this.writer = writer;
         this.batches = batches;
         this.uploads = uploads;
@@ -50,7 +57,11 @@ public class AccountingImports {
 
     @Bean
     static ImportKind accountingImportKind(TeamAccess team) {
-        return new ImportKind(AccountingImporter.NAME, it -> team.readsConfidential(it.owner()), it -> team.memberPermission(it.owner()), it -> "/initiatives/" + it.owner() + "/movements/imports");
+        return new ImportKind(
+                AccountingImporter.NAME,
+                it -> team.readsConfidential(it.owner()),
+                it -> team.memberPermission(it.owner()),
+                it -> "/initiatives/" + it.owner() + "/movements/imports");
     }
 
     /** Call it outside any transaction. */
@@ -80,24 +91,35 @@ public class AccountingImports {
         UUID initiative = Objects.requireNonNull(upload.scope());
         AccountingFile file = AccountingImporter.read(upload, texts);
         task.expect(file.rows().size());
-LedgerWriter.Written written = writer.write(initiative, file, () -> task.advance(1));
+        LedgerWriter.Written written = writer.write(initiative, file, () -> task.advance(1));
         UUID batch = null;
         if (confirmed && !written.items().isEmpty()) {
-            batch = batches.open(AccountingImporter.NAME, initiative, upload.fileName()).id();
+            batch = batches.open(AccountingImporter.NAME, initiative, upload.fileName())
+                    .id();
             batches.add(batch, written.items());
         }
 
         List<ImportWarning> warnings = new ArrayList<>(upload.mapping().warnings(texts));
         file.remarks().forEach(it -> warnings.add(it.in(texts)));
         for (ReportedRow row : written.rows()) {
-            row.doubts().forEach(it -> warnings.add(new ImportWarning(it.code(), it.text(), null, List.of(), List.of(row.row()), null, List.of())));
+            row.doubts()
+                    .forEach(it -> warnings.add(new ImportWarning(
+                            it.code(), it.text(), null, List.of(), List.of(row.row()), null, List.of())));
         }
-        return new AccountingReport(upload.id(), digest(written.added()), confirmed ? written.added().size() : 0, written.rows(), written.missing(), warnings, batch);
+        return new AccountingReport(
+                upload.id(),
+                digest(written.added()),
+                confirmed ? written.added().size() : 0,
+                written.rows(),
+                written.missing(),
+                warnings,
+                batch);
     }
 
     private static String digest(List<ReportedRow> added) {
         return Sha256.hex(added.stream()
-                .map(it -> it.values() + " " + it.doubts().stream().map(ApiWarning::code).toList())
+                .map(it -> it.values() + " "
+                        + it.doubts().stream().map(ApiWarning::code).toList())
                 .collect(Collectors.joining("\n")));
     }
 }

@@ -24,7 +24,8 @@ public record AccountingReport(
         int added,
         List<ReportedRow> rows,
         List<LedgerSide> missing,
-        List<ImportWarning> warnings, @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID batch) {
+        List<ImportWarning> warnings,
+        @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID batch) {
 
     public enum RowOutcome {
         NEW,

@@ -38,7 +38,8 @@ public class LedgerSheets {
     /** Records the rows that the ledger lacks, with the ordinary commands. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Result record(UUID initiative, MappedSheet sheet, ImportProgress.Task task) {
-        AccountingFile file = new AccountingFile(sheet, new AccountingSchema(texts, importer.sources(initiative)), texts);
+        AccountingFile file =
+                new AccountingFile(sheet, new AccountingSchema(texts, importer.sources(initiative)), texts);
         LedgerWriter.Written written = writer.write(initiative, file, () -> task.advance(1));
         return new Result(written.rows(), file.remarks(), written.items());
     }

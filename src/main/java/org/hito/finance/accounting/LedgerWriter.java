@@ -38,26 +38,37 @@ class LedgerWriter {
 
     Written write(UUID initiative, AccountingFile file, Runnable onRow) {
         // The second of two concurrent imports waits here, and then finds the entries of the first.
-        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('finance.accounting ' || ?))").param(initiative.toString()).query().listOfRows();
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('finance.accounting ' || ?))")
+                .param(initiative.toString())
+                .query()
+                .listOfRows();
         Reconciliation reconciliation = new Reconciliation(file.rows(), entries.of(initiative));
         List<ReportedRow> rows = new ArrayList<>();
         List<ImportItem> items = new ArrayList<>();
-        
+
         for (AccountingRow row : reconciliation.newRows()) {
             ReportedRow recorded = recorder.record(row, id -> items.add(ImportItem.created(LedgerEntry.TYPE, id)));
             rows.add(recorded);
             onRow.run();
         }
-        List<ReportedRow> added = rows.stream().filter(it -> it.outcome() == RowOutcome.NEW).toList();
+        List<ReportedRow> added =
+                rows.stream().filter(it -> it.outcome() == RowOutcome.NEW).toList();
         reconciliation.matches().forEach((row, match) -> rows.add(matched(row, match)));
-        file.problems().forEach((row, problem) -> rows.add(new ReportedRow(row, RowOutcome.INVALID, null, null, List.of(), problem.in(texts), List.of())));
+        file.problems()
+                .forEach((row, problem) -> rows.add(
+                        new ReportedRow(row, RowOutcome.INVALID, null, null, List.of(), problem.in(texts), List.of())));
         rows.sort(Comparator.comparingInt(ReportedRow::row));
-        return new Written(rows, added, reconciliation.missing().stream().map(LedgerWriter::side).toList(), items);
+        return new Written(
+                rows,
+                added,
+                reconciliation.missing().stream().map(LedgerWriter::side).toList(),
+                items);
     }
 
     private static ReportedRow matched(AccountingRow row, Reconciliation.Match match) {
         RowOutcome outcome = match.differences().isEmpty() ? RowOutcome.RECORDED : RowOutcome.DIFFERENT;
-        return new ReportedRow(row.number(), outcome, row.values(), side(match.entry()), match.differences(), null, List.of());
+        return new ReportedRow(
+                row.number(), outcome, row.values(), side(match.entry()), match.differences(), null, List.of());
     }
 
     private static LedgerSide side(Reconciliation.Recorded entry) {

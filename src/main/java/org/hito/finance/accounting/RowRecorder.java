@@ -51,7 +51,8 @@ class RowRecorder {
             FormCommands commands,
             ProjectsFunded projects,
             MessageSource texts,
-            Savepoints savepoints, Contributions contributions) {
+            Savepoints savepoints,
+            Contributions contributions) {
         this.commands = commands;
         this.projects = projects;
         this.texts = texts;
@@ -60,11 +61,11 @@ class RowRecorder {
     }
 
     /**
- * A refused row leaves the surrounding transaction usable.
- *
- * @param onEntry receives the id of the new entry
- */
-ReportedRow record(AccountingRow row, Consumer<UUID> onEntry) {
+     * A refused row leaves the surrounding transaction usable.
+     *
+     * @param onEntry receives the id of the new entry
+     */
+    ReportedRow record(AccountingRow row, Consumer<UUID> onEntry) {
         try {
             onEntry.accept(savepoints.run(() -> submit(row)));
             return new ReportedRow(row.number(), RowOutcome.NEW, row.values(), null, List.of(), null, Doubts.take());
@@ -94,10 +95,16 @@ ReportedRow record(AccountingRow row, Consumer<UUID> onEntry) {
         }
         UUID contribution = Objects.requireNonNull(values.contribution());
         // The commands return the contribution, and not its new entry.
-projects.lock(values.project());
-Set<UUID> before = contributions.lockMovements(contribution);
-        commands.submit(values.kind() == Movement.Kind.RECEIVED ? RecordReceipt.class : SpendContribution.class, contribution, data.put("day", day));
-        return contributions.lockMovements(contribution).stream().filter(it -> !before.contains(it)).findFirst().orElseThrow();
+        projects.lock(values.project());
+        Set<UUID> before = contributions.lockMovements(contribution);
+        commands.submit(
+                values.kind() == Movement.Kind.RECEIVED ? RecordReceipt.class : SpendContribution.class,
+                contribution,
+                data.put("day", day));
+        return contributions.lockMovements(contribution).stream()
+                .filter(it -> !before.contains(it))
+                .findFirst()
+                .orElseThrow();
     }
 
     private String reason(ProblemException refusal) {

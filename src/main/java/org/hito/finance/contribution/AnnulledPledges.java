@@ -53,7 +53,10 @@ class AnnulledPledges implements AnnulledUses {
                 "DELETE FROM contribution_change WHERE contribution = ? RETURNING id",
                 "DELETE FROM contribution_movement WHERE contribution = ? RETURNING id",
                 "DELETE FROM contribution WHERE id = ? RETURNING id")) {
-            annulments.delete(jdbc.sql(sql).param(pledge.id()).query((row, n) -> row.getObject(1, UUID.class)).list());
+            annulments.delete(jdbc.sql(sql)
+                    .param(pledge.id())
+                    .query((row, n) -> row.getObject(1, UUID.class))
+                    .list());
         }
         trail.record(TrailEntry.of(AuditStream.initiative(pledge.initiative()), REMOVED)
                 .with(Amendable.RECORD, pledge.id().toString())

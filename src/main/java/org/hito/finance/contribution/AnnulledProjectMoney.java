@@ -26,11 +26,13 @@ public class AnnulledProjectMoney {
     /** Money that still counts stays. The caller then rolls this back; otherwise it logs the removal of the project. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void remove(UUID project, String grounds) {
-        annulments.delete(jdbc.sql("DELETE FROM project_spending it WHERE project = ? AND NOT (%s) RETURNING id".formatted(Annulments.notAnnulled(LedgerEntry.TYPE, "it.id")))
+        annulments.delete(jdbc.sql("DELETE FROM project_spending it WHERE project = ? AND NOT (%s) RETURNING id"
+                        .formatted(Annulments.notAnnulled(LedgerEntry.TYPE, "it.id")))
                 .param(project)
                 .query((row, n) -> row.getObject(1, UUID.class))
                 .list());
-        jdbc.sql("SELECT id, initiative, contributor FROM contribution_entered WHERE project = ? AND annulled ORDER BY id")
+        jdbc.sql(
+                        "SELECT id, initiative, contributor FROM contribution_entered WHERE project = ? AND annulled ORDER BY id")
                 .param(project)
                 .query(Rows.of(AnnulledPledges.Pledge.class))
                 .list()

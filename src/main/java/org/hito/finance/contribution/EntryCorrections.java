@@ -196,7 +196,7 @@ class EntryCorrections implements Correctable<LedgerEntry> {
         Movement next = movements.movement(entry.kind(), source, values.movement());
         changes.announce(entry.initiative(), grounds, entry.day(), next.day());
         annul(entry, contribution, grounds, next.id());
-director.changed(entry.initiative(), true, title(entry), entry.page());
+        director.changed(entry.initiative(), true, title(entry), entry.page());
         boolean doubtful = !Collections.disjoint(changed, DOUBTFUL);
         if (contribution == null) {
             Spending expense = Spending.of(source, next, values.purpose(), null);
@@ -230,7 +230,6 @@ director.changed(entry.initiative(), true, title(entry), entry.page());
         TrailEntry logged =
                 contribution == null ? ProjectExpenses.annulled(entry) : trail.annulled(contribution, entry);
         annulments.add(type(), entry.id(), grounds, replacedBy, logged);
-        
     }
 
     private @Nullable Contribution contributionOf(LedgerEntry entry) {

@@ -25,7 +25,12 @@ class EntryReversal implements ImportReversal {
     private final ImportProgress progress;
     private final MessageSource texts;
 
-    EntryReversal(UnchangedRecords unchanged, EntryCorrections entries, DirectorNotices director, ImportProgress progress, MessageSource texts) {
+    EntryReversal(
+            UnchangedRecords unchanged,
+            EntryCorrections entries,
+            DirectorNotices director,
+            ImportProgress progress,
+            MessageSource texts) {
         this.unchanged = unchanged;
         this.entries = entries;
         this.director = director;
@@ -50,7 +55,8 @@ class EntryReversal implements ImportReversal {
             });
             if (!annulled.isEmpty()) {
                 UUID initiative = entries.find(annulled.get(0)).initiative();
-                String title = Message.of("finance.imported-entries", annulled.size()).in(texts);
+                String title =
+                        Message.of("finance.imported-entries", annulled.size()).in(texts);
                 director.changed(initiative, false, title, "/initiatives/" + initiative + "/annulled");
             }
             return kept;

@@ -36,7 +36,8 @@ public class AttendanceImporter implements Importer, SubjectLoader<Upload> {
     private final TeamAccess team;
     private final MessageSource texts;
 
-    AttendanceImporter(Imports flow, AttendanceSchema schema, Encounters encounters, TeamAccess team, MessageSource texts) {
+    AttendanceImporter(
+            Imports flow, AttendanceSchema schema, Encounters encounters, TeamAccess team, MessageSource texts) {
         this.flow = flow;
         this.schema = schema;
         this.encounters = encounters;
@@ -56,7 +57,9 @@ public class AttendanceImporter implements Importer, SubjectLoader<Upload> {
     /** Whoever may check firms in may import their attendance. */
     public Permission permission(Encounter event) {
         return team.permission(event.initiative())
-                .unless(event.status() == EncounterStatus.CALLED_OFF, () -> new StateMoved("problem.encounter-called-off"))
+                .unless(
+                        event.status() == EncounterStatus.CALLED_OFF,
+                        () -> new StateMoved("problem.encounter-called-off"))
                 .and(encounters.begun(event));
     }
 

@@ -53,7 +53,12 @@ public class AttendanceMatcher {
     private final Encounters encounters;
     private final MessageSource texts;
 
-    AttendanceMatcher(OrganisationColumns columns, RegisterBatch register, ListEnrolment enrolment, Encounters encounters, MessageSource texts) {
+    AttendanceMatcher(
+            OrganisationColumns columns,
+            RegisterBatch register,
+            ListEnrolment enrolment,
+            Encounters encounters,
+            MessageSource texts) {
         this.columns = columns;
         this.register = register;
         this.enrolment = enrolment;
@@ -68,7 +73,10 @@ public class AttendanceMatcher {
                         it.line(), it.firm().name(), Objects.toString(it.firm().taxId(), null), it.change()))
                 .toList();
         return new AttendanceList(
-                upload.id(), firms, ProblemGroup.of(problems.stream()), upload.mapping().warnings(texts));
+                upload.id(),
+                firms,
+                ProblemGroup.of(problems.stream()),
+                upload.mapping().warnings(texts));
     }
 
     /** @param problems receives the rows that are left out */
@@ -129,9 +137,11 @@ public class AttendanceMatcher {
             Cell cell = sheet.cell(line, Column.NAME.name());
             String name = cell.blank() || NoValue.is(cell) || CellError.is(cell.text()) ? "" : cell.text();
             String number = taxIds.of(line);
-            Optional<TaxId> taxId = TaxId.read(number).filter(TaxId.Typed::right).map(TaxId.Typed::taxId);
+            Optional<TaxId> taxId =
+                    TaxId.read(number).filter(TaxId.Typed::right).map(TaxId.Typed::taxId);
             Cell attended = sheet.cell(line, AttendanceSchema.ATTENDED);
-            Boolean came = attended.blank() ? Boolean.FALSE : YesNo.read(attended).value();
+            Boolean came =
+                    attended.blank() ? Boolean.FALSE : YesNo.read(attended).value();
             if (sheet.has(AttendanceSchema.ATTENDED) && came == null) {
                 problems.add(problem(line.number(), "attendance.problem.yes-or-no", attended.text()));
             } else if (sheet.has(AttendanceSchema.ATTENDED) && Boolean.FALSE.equals(came)) {

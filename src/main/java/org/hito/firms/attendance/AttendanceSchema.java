@@ -27,7 +27,8 @@ class AttendanceSchema implements ImportSchema {
 
     static final String ATTENDED = "ATTENDED";
 
-    private static final Set<String> OF_FIRM = Set.of(Column.NAME.name(), Column.TAX_ID.name(), Column.CHECK_DIGIT.name());
+    private static final Set<String> OF_FIRM =
+            Set.of(Column.NAME.name(), Column.TAX_ID.name(), Column.CHECK_DIGIT.name());
 
     private final OrganisationColumns columns;
     private final ImportTarget target;
@@ -64,7 +65,8 @@ class AttendanceSchema implements ImportSchema {
     @Override
     public List<ColumnChoice> columnChoices(ImportTarget target, Sheet sheet, List<@Nullable String> proposed) {
         return Stream.concat(
-                        columns.choices(target, sheet).stream(), Stream.of(ColumnChoice.between(ATTENDED, attended(sheet))))
+                        columns.choices(target, sheet).stream(),
+                        Stream.of(ColumnChoice.between(ATTENDED, attended(sheet))))
                 .toList();
     }
 

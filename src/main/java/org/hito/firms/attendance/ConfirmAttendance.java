@@ -50,7 +50,16 @@ public class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendanc
     private final ImportedGuests guests;
     private final ImportBatches batches;
 
-    ConfirmAttendance(AttendanceImporter importer, AttendanceMatcher matcher, Encounters encounters, UploadStore uploads, RegisterBatch register, ImportedOrganisations organisations, ListEnrolment enrolment, ImportedGuests guests, ImportBatches batches) {
+    ConfirmAttendance(
+            AttendanceImporter importer,
+            AttendanceMatcher matcher,
+            Encounters encounters,
+            UploadStore uploads,
+            RegisterBatch register,
+            ImportedOrganisations organisations,
+            ListEnrolment enrolment,
+            ImportedGuests guests,
+            ImportBatches batches) {
         this.importer = importer;
         this.matcher = matcher;
         this.encounters = encounters;
@@ -90,7 +99,9 @@ public class ConfirmAttendance implements ButtonCommand<Upload, ConfirmAttendanc
                 enrolment.add(
                         event.initiative(),
                         firms(matches, Set.of(AttendanceChange.REGISTER, AttendanceChange.ADD_TO_INITIATIVE))));
-        batches.add(batch, guests.checkIn(event, present.stream().map(Organisation::id).toList()));
+        batches.add(
+                batch,
+                guests.checkIn(event, present.stream().map(Organisation::id).toList()));
         return new ImportedAttendance(event.id(), present.size(), batch);
     }
 

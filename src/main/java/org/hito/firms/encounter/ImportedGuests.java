@@ -142,10 +142,12 @@ public class ImportedGuests implements ImportReversal {
     /** Whoever sees the import sees its event. */
     @Override
     public Optional<Link> link(UUID record) {
-        return jdbc.sql("SELECT g.encounter, o.name FROM encounter_guest g JOIN organisation_view o ON o.id = g.firm WHERE "
-                        + ID + " = ?")
+        return jdbc.sql(
+                        "SELECT g.encounter, o.name FROM encounter_guest g JOIN organisation_view o ON o.id = g.firm WHERE "
+                                + ID + " = ?")
                 .param(record)
-                .query((row, n) -> new Link(row.getString("name"), "/encounters/" + row.getString("encounter") + "/door"))
+                .query((row, n) ->
+                        new Link(row.getString("name"), "/encounters/" + row.getString("encounter") + "/door"))
                 .optional();
     }
 }

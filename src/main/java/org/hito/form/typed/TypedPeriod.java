@@ -20,16 +20,15 @@ import java.util.stream.Collectors;
  */
 public final class TypedPeriod {
 
-    private static final List<Pattern> ORDINALS =
-            patterns("i|primero?|first", "ii|segundo|second", "iii|tercero?|third", "iv|cuarto|fourth", "v|quinto", "vi|sexto");
+    private static final List<Pattern> ORDINALS = patterns(
+            "i|primero?|first", "ii|segundo|second", "iii|tercero?|third", "iv|cuarto|fourth", "v|quinto", "vi|sexto");
     private static final String ORDINAL = "(?<number>0?[1-9]|1[0-2]|"
             + ORDINALS.stream().limit(4).map(Pattern::pattern).collect(Collectors.joining("|"))
             + "|(?:vi?|quinto|sexto)(?= bim)|(?<=bimestre )(?:vi?|quinto|sexto)"
             + ")[.°]?(?:er|ro|do|to|st|nd|rd|th|[ºo])?\\.?";
     private static final String ROMAN_NUMBER = "(?<number>iv|i{1,3})";
-    private static final String KIND =
-            "(?<kind>trim(?:estre)?|tri|quarter|qtr|sem(?:estre|ester)?|half|mes|month"
-                    + "|cuat(?:r|rim|rimestre)?|bim(?:estre|ester)?|[tqshm])\\.?";
+    private static final String KIND = "(?<kind>trim(?:estre)?|tri|quarter|qtr|sem(?:estre|ester)?|half|mes|month"
+            + "|cuat(?:r|rim|rimestre)?|bim(?:estre|ester)?|[tqshm])\\.?";
     private static final String MONTH = "(?<month>" + MONTH_NAME + ")\\.?";
     private static final String UNTIL = "(?: ?[-/] ?| a | to )";
     private static final String FROM = "(?<from>" + MONTH_NAME + ")\\.?";

@@ -21,8 +21,8 @@ final class AddressColumns {
     static void correct(Sheet sheet, List<@Nullable String> keys) {
         List<Integer> recognised = assigned(keys);
         List<Integer> others = others(sheet, keys);
-        boolean withAddresses = recognised.stream()
-                .anyMatch(column -> sheet.lines().stream().anyMatch(it -> it.cell(column).contains("@")));
+        boolean withAddresses = recognised.stream().anyMatch(column -> sheet.lines().stream()
+                .anyMatch(it -> it.cell(column).contains("@")));
         if (!recognised.isEmpty() && !withAddresses && !others.isEmpty()) {
             recognised.forEach(it -> keys.set(it, null));
             keys.set(others.get(0), EMAIL);
@@ -33,7 +33,9 @@ final class AddressColumns {
     static ColumnChoice choice(Sheet sheet, List<@Nullable String> keys) {
         return new ColumnChoice(
                 EMAIL,
-                Stream.concat(Stream.of(assigned(keys)), others(sheet, keys).stream().map(List::of))
+                Stream.concat(
+                                Stream.of(assigned(keys)),
+                                others(sheet, keys).stream().map(List::of))
                         .filter(it -> !it.isEmpty())
                         .toList());
     }

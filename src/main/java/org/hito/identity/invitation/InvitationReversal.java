@@ -33,7 +33,12 @@ class InvitationReversal implements ImportReversal {
 
     @Bean
     static ImportKind peopleImports(People people) {
-        return new ImportKind(KIND, it -> people.current().has(Role.ADMINISTRATOR) || people.current().has(Role.AUDITOR), it -> people.permission(Role.ADMINISTRATOR), it -> "/invitations/lists");
+        return new ImportKind(
+                KIND,
+                it -> people.current().has(Role.ADMINISTRATOR)
+                        || people.current().has(Role.AUDITOR),
+                it -> people.permission(Role.ADMINISTRATOR),
+                it -> "/invitations/lists");
     }
 
     @Override
@@ -45,7 +50,8 @@ class InvitationReversal implements ImportReversal {
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
         Map<UUID, KeptReason> kept = new HashMap<>();
         for (ImportItem item : items) {
-            Invitation.State state = table.of(item.record()).map(Invitation::state).orElse(Invitation.State.WITHDRAWN);
+            Invitation.State state =
+                    table.of(item.record()).map(Invitation::state).orElse(Invitation.State.WITHDRAWN);
             if (state == Invitation.State.TAKEN_UP) {
                 kept.put(item.record(), KeptReason.USED);
             } else if (state != Invitation.State.WITHDRAWN) {

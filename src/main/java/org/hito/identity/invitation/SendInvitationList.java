@@ -52,7 +52,8 @@ public class SendInvitationList
             UploadStore uploads,
             ImportProgress progress,
             PersonInvitations invitations,
-            People people, ImportBatches batches) {
+            People people,
+            ImportBatches batches) {
         this.lists = lists;
         this.uploads = uploads;
         this.progress = progress;
@@ -89,7 +90,8 @@ public class SendInvitationList
         }
         try (ImportProgress.Task task = progress.track(upload.fileName())) {
             task.expect(ready.size());
-UUID batch = batches.open(InvitationReversal.KIND, null, upload.fileName()).id();
+            UUID batch = batches.open(InvitationReversal.KIND, null, upload.fileName())
+                    .id();
             List<InvitedOfList> invited = new ArrayList<>();
             for (PeopleList.ListedPerson person : ready) {
                 invited.add(new InvitedOfList(
@@ -99,11 +101,17 @@ UUID batch = batches.open(InvitationReversal.KIND, null, upload.fileName()).id()
                                 person.email(),
                                 person.roles(),
                                 person.seat() == null ? null : person.seat().id(),
-                                mailing.language)), batch));
+                                mailing.language)),
+                        batch));
                 task.advance(1);
             }
-            batches.add(batch, invited.stream().map(it -> ImportItem.created(InvitationReversal.TYPE, it.sent().person())).toList());
-return invited;
+            batches.add(
+                    batch,
+                    invited.stream()
+                            .map(it -> ImportItem.created(
+                                    InvitationReversal.TYPE, it.sent().person()))
+                            .toList());
+            return invited;
         }
     }
 }

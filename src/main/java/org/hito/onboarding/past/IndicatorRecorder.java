@@ -50,8 +50,12 @@ class IndicatorRecorder {
 
     void record(PastWorkbook workbook) {
         UUID initiative = workbook.initiative().id();
-        Set<String> stored = indicators.all(initiative).stream().map(it -> PlainName.of(it.name())).collect(Collectors.toSet());
-        Map<String, List<PastRow>> targets = workbook.rows(PastSheet.TARGETS).stream().collect(Collectors.groupingBy(it -> PlainName.of(it.text("indicator")), LinkedHashMap::new, Collectors.toList()));
+        Set<String> stored = indicators.all(initiative).stream()
+                .map(it -> PlainName.of(it.name()))
+                .collect(Collectors.toSet());
+        Map<String, List<PastRow>> targets = workbook.rows(PastSheet.TARGETS).stream()
+                .collect(Collectors.groupingBy(
+                        it -> PlainName.of(it.text("indicator")), LinkedHashMap::new, Collectors.toList()));
         String owner = responsible.of(initiative).get(0).username();
         for (PastRow row : workbook.rows(PastSheet.INDICATORS)) {
             String name = PlainName.of(row.text("name"));
@@ -59,8 +63,10 @@ class IndicatorRecorder {
                 row.note("ALREADY_STORED", "name");
                 continue;
             }
-            ObjectNode form = read(row, Objects.requireNonNullElse(targets.remove(name), List.of()), workbook).put("responsible", owner);
-            workbook.record(row, () -> commands.submit(DefineIndicator.class, initiative, form)).ifPresent(it -> added(it, workbook));
+            ObjectNode form = read(row, Objects.requireNonNullElse(targets.remove(name), List.of()), workbook)
+                    .put("responsible", owner);
+            workbook.record(row, () -> commands.submit(DefineIndicator.class, initiative, form))
+                    .ifPresent(it -> added(it, workbook));
         }
         targets.forEach((name, rows) -> rows.forEach(row -> {
             if (stored.contains(name)) {
@@ -73,8 +79,13 @@ class IndicatorRecorder {
 
     private static ObjectNode read(PastRow row, List<PastRow> targetRows, PastWorkbook workbook) {
         String unit = row.text("unit");
-        String source = row.text("source").isEmpty() ? workbook.format(Message.of("past.default-source")) : row.text("source");
-        ObjectNode form = JsonNodeFactory.instance.objectNode().put("name", row.text("name")).put("unit", unit).put("source", source);
+        String source =
+                row.text("source").isEmpty() ? workbook.format(Message.of("past.default-source")) : row.text("source");
+        ObjectNode form = JsonNodeFactory.instance
+                .objectNode()
+                .put("name", row.text("name"))
+                .put("unit", unit)
+                .put("source", source);
         row.choice("direction", Direction.class).ifPresent(it -> form.put("direction", it.name()));
         row.choice("frequency", Frequency.class).ifPresent(it -> form.put("frequency", it.name()));
         row.choice("area", ResultArea.class).ifPresent(it -> form.put("area", it.name()));
@@ -82,13 +93,17 @@ class IndicatorRecorder {
         row.choice("level", ResultLevel.class).ifPresent(it -> form.put("level", it.name()));
 
         Optional<BigDecimal> baseline = row.number("baseline", unit);
-        Optional<LocalDate> baselineDay = baseline.flatMap(it -> row.needed("baselineDate", row.beforeArrival("baselineDate", row.day("baselineDate"))));
+        Optional<LocalDate> baselineDay = baseline.flatMap(
+                it -> row.needed("baselineDate", row.beforeArrival("baselineDate", row.day("baselineDate"))));
         form.put("known", baseline.isPresent() ? "YES" : "NO");
-        baselineDay.ifPresent(day -> form.put("baseline", baseline.orElseThrow()).put("baselineDate", day.toString()).put("baselineSource", source));
+        baselineDay.ifPresent(day -> form.put("baseline", baseline.orElseThrow())
+                .put("baselineDate", day.toString())
+                .put("baselineSource", source));
 
         SortedMap<LocalDate, BigDecimal> targets = new TreeMap<>();
         row.number("target", unit).ifPresent(it -> addTarget(targets, row, "targetDate", it, baselineDay));
-        targetRows.forEach(other -> other.number("value", unit).ifPresent(it -> addTarget(targets, other, "by", it, baselineDay)));
+        targetRows.forEach(
+                other -> other.number("value", unit).ifPresent(it -> addTarget(targets, other, "by", it, baselineDay)));
         if (targets.isEmpty() && row.isValid()) {
             row.fault("target", Message.of("past.problem.no-target"));
         }
@@ -97,7 +112,12 @@ class IndicatorRecorder {
         return form;
     }
 
-    private static void addTarget(Map<LocalDate, BigDecimal> targets, PastRow row, String dateKey, BigDecimal value, Optional<LocalDate> baselineDay) {
+    private static void addTarget(
+            Map<LocalDate, BigDecimal> targets,
+            PastRow row,
+            String dateKey,
+            BigDecimal value,
+            Optional<LocalDate> baselineDay) {
         row.needed(dateKey, row.day(dateKey)).ifPresent(day -> {
             BigDecimal other = targets.putIfAbsent(day, value);
             if (baselineDay.filter(it -> !day.isAfter(it)).isPresent()) {
@@ -112,7 +132,12 @@ class IndicatorRecorder {
         workbook.add(List.of(ImportItem.created(Indicator.TYPE, indicator.id())));
         Baseline baseline = indicator.baseline();
         if (baseline != null) {
-            workbook.decided("past.decision.baseline", indicator.name(), amounts.of(baseline.value()), indicator.unit(), baseline.on());
+            workbook.decided(
+                    "past.decision.baseline",
+                    indicator.name(),
+                    amounts.of(baseline.value()),
+                    indicator.unit(),
+                    baseline.on());
         }
     }
 }

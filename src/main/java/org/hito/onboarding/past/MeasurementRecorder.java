@@ -37,16 +37,22 @@ class MeasurementRecorder {
     }
 
     void record(PastWorkbook workbook) {
-        Map<String, Indicator> known = indicators.all(workbook.initiative().id()).stream().collect(Collectors.toMap(it -> PlainName.of(it.name()), it -> it, (first, second) -> first));
+        Map<String, Indicator> known = indicators.all(workbook.initiative().id()).stream()
+                .collect(Collectors.toMap(it -> PlainName.of(it.name()), it -> it, (first, second) -> first));
         // A row of the sheet of indicators that has an error has been reported already.
-        Set<String> listed = workbook.rows(PastSheet.INDICATORS).stream().map(it -> PlainName.of(it.written("name"))).collect(Collectors.toSet());
-        Map<String, List<PastRow>> rows = workbook.rows(PastSheet.MEASUREMENTS).stream().collect(Collectors.groupingBy(it -> PlainName.of(it.text("indicator")), TreeMap::new, Collectors.toList()));
+        Set<String> listed = workbook.rows(PastSheet.INDICATORS).stream()
+                .map(it -> PlainName.of(it.written("name")))
+                .collect(Collectors.toSet());
+        Map<String, List<PastRow>> rows = workbook.rows(PastSheet.MEASUREMENTS).stream()
+                .collect(Collectors.groupingBy(
+                        it -> PlainName.of(it.text("indicator")), TreeMap::new, Collectors.toList()));
         rows.forEach((name, same) -> {
             Indicator indicator = known.get(name);
             if (indicator != null) {
                 record(indicator, same, workbook);
             } else if (!listed.contains(name)) {
-                same.forEach(it -> it.fault("indicator", Message.of("past.problem.unknown-indicator", it.text("indicator"))));
+                same.forEach(it ->
+                        it.fault("indicator", Message.of("past.problem.unknown-indicator", it.text("indicator"))));
             }
         });
     }
@@ -67,7 +73,14 @@ class MeasurementRecorder {
                 } else if (other == null) {
                     values.put(value.day(), value);
                     if (before != null) {
-                        row.warn("REPLACES", Message.of("past.warning.replaces", indicator.name(), workbook.format(value.day()), amounts.of(before), amounts.of(value.value())));
+                        row.warn(
+                                "REPLACES",
+                                Message.of(
+                                        "past.warning.replaces",
+                                        indicator.name(),
+                                        workbook.format(value.day()),
+                                        amounts.of(before),
+                                        amounts.of(value.value())));
                     }
                 }
             });
@@ -90,6 +103,11 @@ class MeasurementRecorder {
         if (indicator.precedesBaseline(day.orElseThrow())) {
             row.note("BEFORE_BASELINE", "day");
         }
-        return Optional.of(new RecordMeasurementForm(day.orElseThrow(), value.orElseThrow(), source.isEmpty() ? indicator.source() : source, List.of(), null));
+        return Optional.of(new RecordMeasurementForm(
+                day.orElseThrow(),
+                value.orElseThrow(),
+                source.isEmpty() ? indicator.source() : source,
+                List.of(),
+                null));
     }
 }

@@ -43,7 +43,13 @@ class MoneyRecorder {
     private final LedgerSheets ledger;
     private final MessageSource texts;
 
-    MoneyRecorder(FormCommands commands, Contributions contributions, ActorRegister actors, Projects projects, LedgerSheets ledger, MessageSource texts) {
+    MoneyRecorder(
+            FormCommands commands,
+            Contributions contributions,
+            ActorRegister actors,
+            Projects projects,
+            LedgerSheets ledger,
+            MessageSource texts) {
         this.commands = commands;
         this.contributions = contributions;
         this.actors = actors;
@@ -62,7 +68,9 @@ class MoneyRecorder {
 
         for (PastRow row : workbook.rows(PastSheet.PLEDGES)) {
             ObjectNode form = read(row, known, currencies, workbook).put("initiative", initiative.toString());
-            Optional<Contribution> same = stored.stream().filter(it -> row.isValid() && isSame(it, form)).findFirst();
+            Optional<Contribution> same = stored.stream()
+                    .filter(it -> row.isValid() && isSame(it, form))
+                    .findFirst();
             if (same.isPresent()) {
                 stored.remove(same.get());
                 row.note("ALREADY_STORED", "contributor");
@@ -77,16 +85,26 @@ class MoneyRecorder {
         return stored.amount().compareTo(form.path("amount").decimalValue()) == 0
                 && stored.currency().equals(form.path("currency").asString())
                 && stored.day().toString().equals(form.path("pledgedOn").asString())
-                && Objects.toString(stored.project(), RecordContributionForm.NO_PROJECT).equals(form.path("project").asString())
-                && actors.meant(stored.initiative(), form.path("contributor").asString()).filter(stored.organisation()::equals).isPresent();
+                && Objects.toString(stored.project(), RecordContributionForm.NO_PROJECT)
+                        .equals(form.path("project").asString())
+                && actors.meant(stored.initiative(), form.path("contributor").asString())
+                        .filter(stored.organisation()::equals)
+                        .isPresent();
     }
 
-    private static ObjectNode read(PastRow row, Vocabulary<UUID> projects, Vocabulary<String> currencies, PastWorkbook workbook) {
-        String currency = named(row, "currency", currencies, "past.problem.currency").orElse(Spendings.CURRENCY);
-        ObjectNode form = JsonNodeFactory.instance.objectNode()
+    private static ObjectNode read(
+            PastRow row, Vocabulary<UUID> projects, Vocabulary<String> currencies, PastWorkbook workbook) {
+        String currency =
+                named(row, "currency", currencies, "past.problem.currency").orElse(Spendings.CURRENCY);
+        ObjectNode form = JsonNodeFactory.instance
+                .objectNode()
                 .put("contributor", row.text("contributor"))
                 .put("currency", currency)
-                .put("project", named(row, "project", projects, "past.problem.unknown-project").map(UUID::toString).orElse(RecordContributionForm.NO_PROJECT))
+                .put(
+                        "project",
+                        named(row, "project", projects, "past.problem.unknown-project")
+                                .map(UUID::toString)
+                                .orElse(RecordContributionForm.NO_PROJECT))
                 .put("signed", row.yes("signed"))
                 .put("form", "CASH");
         row.choice("source", ContributionSource.class).ifPresent(it -> form.put("source", it.name()));
@@ -103,8 +121,15 @@ class MoneyRecorder {
                 row.note("DUE_AT_YEAR_END", "due");
             }
             form.put("pledgedOn", day.toString())
-                    .put("due", due.orElse(day.with(TemporalAdjusters.lastDayOfYear())).toString())
-                    .put("purpose", purpose.isEmpty() ? workbook.format(Message.of("past.default-purpose", day.getYear())) : purpose);
+                    .put(
+                            "due",
+                            due.orElse(day.with(TemporalAdjusters.lastDayOfYear()))
+                                    .toString())
+                    .put(
+                            "purpose",
+                            purpose.isEmpty()
+                                    ? workbook.format(Message.of("past.default-purpose", day.getYear()))
+                                    : purpose);
         });
         return form;
     }
@@ -113,7 +138,9 @@ class MoneyRecorder {
     private static <T> Optional<T> named(PastRow row, String key, Vocabulary<T> known, String problem) {
         String written = row.text(key);
         T found = known.find(written);
-        return found != null || written.isEmpty() ? Optional.ofNullable(found) : row.fault(key, Message.of(problem, written));
+        return found != null || written.isEmpty()
+                ? Optional.ofNullable(found)
+                : row.fault(key, Message.of(problem, written));
     }
 
     /** A row that differs from a stored entry is left out, as in an accounting import. */
@@ -124,10 +151,12 @@ class MoneyRecorder {
         result.remarks().forEach(it -> workbook.findings().remark(it.inSheet(name)));
         for (AccountingReport.ReportedRow row : result.rows()) {
             switch (row.outcome()) {
-                case NEW -> row.doubts().forEach(it -> workbook.warn(it.code(), name, row.row(), Message.text(it.text())));
+                case NEW ->
+                    row.doubts().forEach(it -> workbook.warn(it.code(), name, row.row(), Message.text(it.text())));
                 case RECORDED -> workbook.findings().note("ALREADY_STORED", name, "", row.row());
                 case DIFFERENT -> workbook.findings().note("DIFFERS_FROM_LEDGER", name, "", row.row());
-                case REFUSED, INVALID -> workbook.findings().fault(name, row.row(), "", Message.text(String.valueOf(row.problem())), "");
+                case REFUSED, INVALID ->
+                    workbook.findings().fault(name, row.row(), "", Message.text(String.valueOf(row.problem())), "");
             }
         }
     }

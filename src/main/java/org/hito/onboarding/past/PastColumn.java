@@ -11,7 +11,12 @@ import org.jspecify.annotations.Nullable;
  * @param required whether every row needs a value. For a choice, one answer for all rows may replace the column
  * @param choices the type of a choice, or null
  */
-public record PastColumn(String key, ImportField.Type type, boolean required, int maxLength, @Nullable Class<? extends Enum<?>> choices) {
+public record PastColumn(
+        String key,
+        ImportField.Type type,
+        boolean required,
+        int maxLength,
+        @Nullable Class<? extends Enum<?>> choices) {
 
     static PastColumn text(String key, int maxLength) {
         return new PastColumn(key, ImportField.Type.TEXT, false, maxLength, null);

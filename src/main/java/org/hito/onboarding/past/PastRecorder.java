@@ -23,7 +23,14 @@ public class PastRecorder {
     private final LedgerSheets ledger;
     private final PastWorkbook.Services services;
 
-    PastRecorder(ProjectRecorder projects, IndicatorRecorder indicators, MeasurementRecorder measurements, PlanRecorder plans, MoneyRecorder money, LedgerSheets ledger, PastWorkbook.Services services) {
+    PastRecorder(
+            ProjectRecorder projects,
+            IndicatorRecorder indicators,
+            MeasurementRecorder measurements,
+            PlanRecorder plans,
+            MoneyRecorder money,
+            LedgerSheets ledger,
+            PastWorkbook.Services services) {
         this.projects = projects;
         this.indicators = indicators;
         this.measurements = measurements;
@@ -43,10 +50,18 @@ public class PastRecorder {
      * @param arrivedOn earlier decisions must be dated before this day
      */
     @Transactional(propagation = Propagation.MANDATORY)
-    public PastWorkbook record(Initiative initiative, LocalDate arrivedOn, List<MappedSheet> all, PastFindings findings, ImportProgress.Task progress) {
+    public PastWorkbook record(
+            Initiative initiative,
+            LocalDate arrivedOn,
+            List<MappedSheet> all,
+            PastFindings findings,
+            ImportProgress.Task progress) {
         PastSchema schema = schema();
-        List<MappedSheet> sheets = all.stream().filter(it -> schema.holds(it) && !it.sheet().lines().isEmpty()).toList();
-        progress.expect(sheets.stream().mapToInt(it -> it.sheet().lines().size()).sum());
+        List<MappedSheet> sheets = all.stream()
+                .filter(it -> schema.holds(it) && !it.sheet().lines().isEmpty())
+                .toList();
+        progress.expect(
+                sheets.stream().mapToInt(it -> it.sheet().lines().size()).sum());
         PastWorkbook workbook = new PastWorkbook(initiative, arrivedOn, sheets, findings, progress, services);
         List<Project> added = projects.record(workbook);
         indicators.record(workbook);

@@ -44,11 +44,11 @@ final class PastRow {
     }
 
     /** The cell as it is, without any check. */
-String written(String key) {
-return cell(key).text();
-}
+    String written(String key) {
+        return cell(key).text();
+    }
 
-/** Empty if the cell is. */
+    /** Empty if the cell is. */
     String text(String key) {
         String text = cell(key).text();
         int limit = kind.column(key).maxLength();
@@ -75,20 +75,28 @@ return cell(key).text();
         if (reading.rounded()) {
             note("ROUNDED", key);
         }
-        return value(key, reading).flatMap(it -> it.abs().compareTo(MAX_NUMBER) > 0 ? fault(key, Message.of("past.problem.too-large")) : Optional.of(it));
+        return value(key, reading)
+                .flatMap(it -> it.abs().compareTo(MAX_NUMBER) > 0
+                        ? fault(key, Message.of("past.problem.too-large"))
+                        : Optional.of(it));
     }
 
     Optional<BigDecimal> amount(String key, String currency) {
         if (cell(key).text().contains("%")) {
-            return fault(key, Message.of("creation.arrival.sheet.percentage", cell(key).text()));
+            return fault(
+                    key,
+                    Message.of("creation.arrival.sheet.percentage", cell(key).text()));
         }
-        return number(key, currency).flatMap(it -> it.signum() < 0 ? fault(key, Message.of("past.problem.negative")) : Optional.of(it));
+        return number(key, currency)
+                .flatMap(it -> it.signum() < 0 ? fault(key, Message.of("past.problem.negative")) : Optional.of(it));
     }
 
     /** A bare 0.5 or 1 could be a fraction or a percentage, so it is an error. */
     Optional<Integer> percent(String key) {
         return number(key, "%").flatMap(it -> {
-            boolean unclear = it.signum() > 0 && it.compareTo(BigDecimal.ONE) <= 0 && !cell(key).text().contains("%");
+            boolean unclear = it.signum() > 0
+                    && it.compareTo(BigDecimal.ONE) <= 0
+                    && !cell(key).text().contains("%");
             return unclear || it.signum() < 0 || it.compareTo(HUNDRED) > 0
                     ? fault(key, Message.of("past.problem.percent"))
                     : Optional.of(it.setScale(0, RoundingMode.DOWN).intValue());
@@ -116,18 +124,28 @@ return cell(key).text();
 
     /** The date of an earlier decision. Importing a later one would be a way around a gate or a vote. */
     Optional<LocalDate> beforeArrival(String key, Optional<LocalDate> day) {
-        return day.flatMap(it -> it.isBefore(workbook.arrivedOn()) ? Optional.of(it) : fault(key, Message.of("past.problem.after-arrival", workbook.format(workbook.arrivedOn()))));
+        return day.flatMap(it -> it.isBefore(workbook.arrivedOn())
+                ? Optional.of(it)
+                : fault(key, Message.of("past.problem.after-arrival", workbook.format(workbook.arrivedOn()))));
     }
 
     <E extends Enum<E>> Optional<E> choice(String key, Class<E> type) {
         PastColumn column = kind.column(key);
-        String written = sheet.has(key) ? cell(key).text() : Objects.toString(sheet.answers().get(PastSchema.answerKey(kind, column)), "");
+        String written = sheet.has(key)
+                ? cell(key).text()
+                : Objects.toString(sheet.answers().get(PastSchema.answerKey(kind, column)), "");
         E found = workbook.vocabulary(type).find(written);
         if (found != null || (written.isEmpty() && !column.required())) {
             return Optional.ofNullable(found);
         }
-        String options = column.options().stream().map(it -> workbook.format(Message.of(it))).collect(Collectors.joining("; "));
-        return fault(key, written.isEmpty() ? Message.of("creation.arrival.sheet.choose", options) : Message.of("creation.arrival.sheet.option", written, options));
+        String options = column.options().stream()
+                .map(it -> workbook.format(Message.of(it)))
+                .collect(Collectors.joining("; "));
+        return fault(
+                key,
+                written.isEmpty()
+                        ? Message.of("creation.arrival.sheet.choose", options)
+                        : Message.of("creation.arrival.sheet.option", written, options));
     }
 
     /** False if the cell is empty. */
@@ -155,7 +173,13 @@ return cell(key).text();
     /** @param key of a column, or empty for the whole row */
     <T> Optional<T> fault(String key, Message message) {
         if (faulty.add(key)) {
-            workbook.findings().fault(sheet.sheet().name(), line.number(), heading(key), message, cell(key).text());
+            workbook.findings()
+                    .fault(
+                            sheet.sheet().name(),
+                            line.number(),
+                            heading(key),
+                            message,
+                            cell(key).text());
         }
         return Optional.empty();
     }

@@ -31,20 +31,29 @@ public final class PastSchema implements ImportSchema {
         this.ledgerTarget = ledger.targets().get(0);
         for (PastSheet kind : PastSheet.values()) {
             Vocabulary<String> headings = new Vocabulary<>();
-            kind.columns().forEach(it -> headings.add(it.key(), Vocabulary.words(texts, kind.label(it).key())));
-            kind.columns().forEach(it -> headings.add(it.key(), Vocabulary.words(texts, kind.label(it).key() + ".also")));
+            kind.columns()
+                    .forEach(it -> headings.add(
+                            it.key(), Vocabulary.words(texts, kind.label(it).key())));
+            kind.columns()
+                    .forEach(it -> headings.add(
+                            it.key(), Vocabulary.words(texts, kind.label(it).key() + ".also")));
             List<ImportField> fields = kind.columns().stream()
-                    .map(it -> new ImportField(it.key(), kind.label(it), it.type(), it.required() && it.choices() == null, false))
+                    .map(it -> new ImportField(
+                            it.key(), kind.label(it), it.type(), it.required() && it.choices() == null, false))
                     .toList();
             kinds.put(kind.key(), kind);
-            add(new ImportTarget(kind.key(), Message.of(kind), fields, headings), Message.of(kind).key() + ".also", texts);
+            add(
+                    new ImportTarget(kind.key(), Message.of(kind), fields, headings),
+                    Message.of(kind).key() + ".also",
+                    texts);
         }
         add(ledgerTarget, "past.movements.also", texts);
     }
 
     private void add(ImportTarget target, String synonyms, MessageSource texts) {
         targets.add(target);
-        names.add(target.key(), Vocabulary.words(texts, target.label().key())).add(target.key(), Vocabulary.words(texts, synonyms));
+        names.add(target.key(), Vocabulary.words(texts, target.label().key()))
+                .add(target.key(), Vocabulary.words(texts, synonyms));
     }
 
     @Override
@@ -74,7 +83,9 @@ public final class PastSchema implements ImportSchema {
                 .findFirst()
                 .or(() -> targets.stream()
                         .filter(it -> isComplete(it, sheet) && it.headings().count(sheet.header()) > 2)
-                        .max(Comparator.comparingInt((ImportTarget it) -> it.headings().count(sheet.header())).thenComparingInt(it -> -it.fields().size())));
+                        .max(Comparator.comparingInt(
+                                        (ImportTarget it) -> it.headings().count(sheet.header()))
+                                .thenComparingInt(it -> -it.fields().size())));
     }
 
     /** Whether the sheet has all required columns of the target. */
@@ -92,7 +103,11 @@ public final class PastSchema implements ImportSchema {
         }
         return kind.columns().stream()
                 .filter(it -> it.required() && it.choices() != null && !sheet.has(it.key()))
-                .map(it -> Question.of(answerKey(kind, it), Message.of("past.question", kind.label(it)), it.options().stream().map(Question.Option::of).toList(), sheet.answers()))
+                .map(it -> Question.of(
+                        answerKey(kind, it),
+                        Message.of("past.question", kind.label(it)),
+                        it.options().stream().map(Question.Option::of).toList(),
+                        sheet.answers()))
                 .toList();
     }
 

@@ -45,7 +45,13 @@ public final class PastWorkbook {
     private final List<ImportItem> items = new ArrayList<>();
     private final List<String> decisions = new ArrayList<>();
 
-    PastWorkbook(Initiative initiative, LocalDate arrivedOn, List<MappedSheet> sheets, PastFindings findings, ImportProgress.Task progress, Services services) {
+    PastWorkbook(
+            Initiative initiative,
+            LocalDate arrivedOn,
+            List<MappedSheet> sheets,
+            PastFindings findings,
+            ImportProgress.Task progress,
+            Services services) {
         this.initiative = initiative;
         this.arrivedOn = arrivedOn;
         this.sheets = sheets;
@@ -104,7 +110,10 @@ public final class PastWorkbook {
         } catch (InvalidData invalid) {
             invalid.errors().forEach(row::fault);
         } catch (ProblemException refusal) {
-            row.fault("", Message.text(services.texts().getMessage(refusal.messageKey(), refusal.args(), LocaleContextHolder.getLocale())));
+            row.fault(
+                    "",
+                    Message.text(services.texts()
+                            .getMessage(refusal.messageKey(), refusal.args(), LocaleContextHolder.getLocale())));
         }
         Doubts.take();
         return Optional.empty();
@@ -116,12 +125,16 @@ public final class PastWorkbook {
 
     /** @param arguments dates are formatted for the reader */
     void decided(String messageKey, Object... arguments) {
-        Object[] shown = Stream.of(arguments).map(it -> it instanceof LocalDate day ? format(day) : it).toArray();
+        Object[] shown = Stream.of(arguments)
+                .map(it -> it instanceof LocalDate day ? format(day) : it)
+                .toArray();
         decisions.add(format(Message.of(messageKey, shown)));
     }
 
     void warn(String code, String sheet, int row, Message text) {
-        findings.remark(Remark.of(code, Message.of("past.in-row", row, text)).inSheet(sheet).inRows(List.of(row)));
+        findings.remark(Remark.of(code, Message.of("past.in-row", row, text))
+                .inSheet(sheet)
+                .inRows(List.of(row)));
     }
 
     String format(LocalDate day) {

@@ -41,7 +41,8 @@ class PlanRecorder {
     void record(PastWorkbook workbook) {
         SortedMap<Integer, List<PastRow>> years = new TreeMap<>(Comparator.reverseOrder());
         for (PastRow row : workbook.rows(PastSheet.PLANS)) {
-            year(row, workbook).ifPresent(year -> years.computeIfAbsent(year, it -> new ArrayList<>()).add(row));
+            year(row, workbook).ifPresent(year -> years.computeIfAbsent(year, it -> new ArrayList<>())
+                    .add(row));
         }
         UUID initiative = workbook.initiative().id();
         years.forEach((year, rows) -> {
@@ -50,7 +51,8 @@ class PlanRecorder {
             } else if (plans.exists(initiative, year)) {
                 rows.forEach(it -> it.note("ALREADY_STORED", "year"));
             } else {
-                read(year, rows).ifPresent(plan -> workbook.record(rows.get(0), () -> plans.add(initiative, plan)).ifPresent(item -> added(plan, item, workbook)));
+                read(year, rows).ifPresent(plan -> workbook.record(rows.get(0), () -> plans.add(initiative, plan))
+                        .ifPresent(item -> added(plan, item, workbook)));
             }
         });
     }
@@ -58,21 +60,29 @@ class PlanRecorder {
     private static Optional<Integer> year(PastRow row, PastWorkbook workbook) {
         String written = row.text("year");
         int last = workbook.arrivedOn().getYear() + 1;
-        Optional<Integer> year = Optional.of(written).filter(YEAR.asMatchPredicate()).map(it -> Integer.valueOf(it.replaceAll("\\D", ""))).filter(it -> it <= last);
+        Optional<Integer> year = Optional.of(written)
+                .filter(YEAR.asMatchPredicate())
+                .map(it -> Integer.valueOf(it.replaceAll("\\D", "")))
+                .filter(it -> it <= last);
         return year.isPresent() ? year : row.fault("year", Message.of("past.problem.year", last));
     }
 
     /** Empty if any row has an error, because a plan is stored whole. */
     private static Optional<EarlierPlan> read(int year, List<PastRow> rows) {
-        Optional<LocalDate> approvedOn = once(rows, "approvedOn", it -> it.beforeArrival("approvedOn", it.day("approvedOn")));
+        Optional<LocalDate> approvedOn =
+                once(rows, "approvedOn", it -> it.beforeArrival("approvedOn", it.day("approvedOn")));
         Optional<String> approvedBy = once(rows, "approvedBy", it -> filled(it, "approvedBy"));
         Optional<String> goal = once(rows, "goal", it -> filled(it, "goal"));
         if (rows.stream().allMatch(PastRow::isValid)) {
             rows.get(0).needed("approvedOn", approvedOn);
             rows.get(0).needed("approvedBy", approvedBy);
         }
-        List<YearAction> actions = rows.stream().flatMap(it -> action(it, year).stream()).toList();
-        return actions.size() < rows.size() ? Optional.empty() : Optional.of(new EarlierPlan(year, goal.orElse(null), approvedOn.orElseThrow(), approvedBy.orElseThrow(), actions));
+        List<YearAction> actions =
+                rows.stream().flatMap(it -> action(it, year).stream()).toList();
+        return actions.size() < rows.size()
+                ? Optional.empty()
+                : Optional.of(new EarlierPlan(
+                        year, goal.orElse(null), approvedOn.orElseThrow(), approvedBy.orElseThrow(), actions));
     }
 
     /** A value of the whole plan. One row is enough, and the others must not contradict it. */
@@ -106,11 +116,23 @@ class PlanRecorder {
         if (!row.isValid()) {
             return Optional.empty();
         }
-        YearAction action = YearAction.planned(axis.orElseThrow(), name, deliverable, owner, start.orElseThrow(), end.orElseThrow(), false, money, indicator).progressed(progress, null);
+        YearAction action = YearAction.planned(
+                        axis.orElseThrow(),
+                        name,
+                        deliverable,
+                        owner,
+                        start.orElseThrow(),
+                        end.orElseThrow(),
+                        false,
+                        money,
+                        indicator)
+                .progressed(progress, null);
         if (action.end().isBefore(action.start())) {
             return row.fault("end", Message.of("past.problem.before-start"));
         }
-        return action.in(year) ? Optional.of(action) : row.fault("start", Message.of("past.problem.outside-year", year));
+        return action.in(year)
+                ? Optional.of(action)
+                : row.fault("start", Message.of("past.problem.outside-year", year));
     }
 
     /** Either column is enough, except that an action under way needs its percentage. */
@@ -120,7 +142,9 @@ class PlanRecorder {
         int progress = state.filter(ActionState.UNDER_WAY::equals).isPresent()
                 ? row.needed("progress", percent).orElse(0)
                 : percent.orElse(state.filter(ActionState.FINISHED::equals).isPresent() ? WHOLE : 0);
-        boolean contradicts = state.filter(it -> (it == ActionState.FINISHED) != (progress == WHOLE) || (it == ActionState.NOT_STARTED && progress > 0)).isPresent();
+        boolean contradicts = state.filter(it -> (it == ActionState.FINISHED) != (progress == WHOLE)
+                        || (it == ActionState.NOT_STARTED && progress > 0))
+                .isPresent();
         if (contradicts) {
             row.fault("progress", Message.of("past.problem.status-and-progress"));
         }
@@ -128,8 +152,17 @@ class PlanRecorder {
     }
 
     private void added(EarlierPlan plan, ImportItem item, PastWorkbook workbook) {
-        BigDecimal budget = plan.actions().stream().flatMap(it -> Stream.ofNullable(it.money())).reduce(BigDecimal.ZERO, BigDecimal::add);
+        BigDecimal budget = plan.actions().stream()
+                .flatMap(it -> Stream.ofNullable(it.money()))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
         workbook.add(List.of(item));
-        workbook.decided("past.decision.plan", plan.year(), plan.approvedBy(), plan.approvedOn(), plan.actions().size(), plan.actions().stream().filter(YearAction::done).count(), amounts.of(budget, Spendings.CURRENCY));
+        workbook.decided(
+                "past.decision.plan",
+                plan.year(),
+                plan.approvedBy(),
+                plan.approvedOn(),
+                plan.actions().size(),
+                plan.actions().stream().filter(YearAction::done).count(),
+                amounts.of(budget, Spendings.CURRENCY));
     }
 }

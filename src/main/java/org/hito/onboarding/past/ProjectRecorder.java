@@ -49,7 +49,8 @@ class ProjectRecorder {
     /** Returns the new projects, which wait for {@link #resume}. */
     List<Project> record(PastWorkbook workbook) {
         UUID initiative = workbook.initiative().id();
-        Set<String> stored = projects.names(initiative).values().stream().map(PlainName::of).collect(Collectors.toSet());
+        Set<String> stored =
+                projects.names(initiative).values().stream().map(PlainName::of).collect(Collectors.toSet());
         Set<String> listed = new HashSet<>();
         List<Project> added = new ArrayList<>();
         for (PastRow row : workbook.rows(PastSheet.PROJECTS)) {
@@ -59,10 +60,14 @@ class ProjectRecorder {
             } else if (!listed.add(PlainName.of(name))) {
                 row.fault("name", Message.of("past.problem.twice"));
             } else {
-                read(row, name).flatMap(it -> workbook.record(row, () -> imported.add(initiative, it))).ifPresent(added::add);
+                read(row, name)
+                        .flatMap(it -> workbook.record(row, () -> imported.add(initiative, it)))
+                        .ifPresent(added::add);
             }
         }
-        workbook.add(added.stream().map(it -> ImportItem.created(ImportedProjects.TYPE, it.id())).toList());
+        workbook.add(added.stream()
+                .map(it -> ImportItem.created(ImportedProjects.TYPE, it.id()))
+                .toList());
         added.forEach(it -> describe(it, workbook));
         return added;
     }
@@ -82,26 +87,45 @@ class ProjectRecorder {
             return Optional.empty();
         }
         Gate passed = stage.orElseThrow().lastPassed();
-        BigDecimal released = (passed != null && passed.compareTo(Gate.G2) >= 0 ? row.needed("released", stated) : stated).orElse(BigDecimal.ZERO);
+        BigDecimal released = (passed != null && passed.compareTo(Gate.G2) >= 0
+                        ? row.needed("released", stated)
+                        : stated)
+                .orElse(BigDecimal.ZERO);
         if (released.compareTo(budget) > 0) {
             row.fault("released", Message.of("past.problem.above-budget"));
         } else if (passed == null && released.signum() > 0) {
             row.fault("released", Message.of("past.problem.idea-with-money"));
         }
         String summary = row.text("summary");
-        Idea idea = new Idea(name, kind.orElseThrow(), summary.isEmpty() ? name : summary, row.text("targetPublic"), intervention.orElseThrow(), row.text("bottleneck"));
+        Idea idea = new Idea(
+                name,
+                kind.orElseThrow(),
+                summary.isEmpty() ? name : summary,
+                row.text("targetPublic"),
+                intervention.orElseThrow(),
+                row.text("bottleneck"));
         LocalDate begun = start.orElseThrow();
-        return Optional.of(new EarlierProject(idea, begun, passed == null ? null : earlierGates(row, passed, begun), budget, released, deliverables(row, stage.orElseThrow(), name, begun), List.of()));
+        return Optional.of(new EarlierProject(
+                idea,
+                begun,
+                passed == null ? null : earlierGates(row, passed, begun),
+                budget,
+                released,
+                deliverables(row, stage.orElseThrow(), name, begun),
+                List.of()));
     }
 
     private static @Nullable EarlierGates earlierGates(PastRow row, Gate passed, LocalDate begun) {
         Optional<LocalDate> day = row.needed("decidedOn", row.beforeArrival("decidedOn", row.day("decidedOn")));
-        Optional<String> decider = row.needed("decidedBy", Optional.of(row.text("decidedBy")).filter(it -> !it.isEmpty()));
+        Optional<String> decider =
+                row.needed("decidedBy", Optional.of(row.text("decidedBy")).filter(it -> !it.isEmpty()));
         if (passed == Gate.G4 && day.filter(begun::isAfter).isPresent()) {
             row.fault("decidedOn", Message.of("past.problem.before-start"));
         }
         String minutes = row.text("minutes");
-        return day.flatMap(on -> decider.map(by -> new EarlierGates(passed, on, by, minutes.isEmpty() ? null : minutes))).orElse(null);
+        return day.flatMap(
+                        on -> decider.map(by -> new EarlierGates(passed, on, by, minutes.isEmpty() ? null : minutes)))
+                .orElse(null);
     }
 
     /** A project in execution reports on its deliverable, which is the project itself unless the row names one. */
@@ -115,7 +139,14 @@ class ProjectRecorder {
         boolean done = stage.compareTo(ReachedStage.CLOSING) >= 0;
         int progress = row.percent("progress").orElse(0);
         return end
-                .map(it -> new Deliverable(deliverable.isEmpty() ? name : deliverable, owner.isEmpty() ? people.current().displayName() : owner, begun, it, done ? Deliverable.Status.DONE : Deliverable.Status.IN_PROGRESS, done ? WHOLE : progress, null))
+                .map(it -> new Deliverable(
+                        deliverable.isEmpty() ? name : deliverable,
+                        owner.isEmpty() ? people.current().displayName() : owner,
+                        begun,
+                        it,
+                        done ? Deliverable.Status.DONE : Deliverable.Status.IN_PROGRESS,
+                        done ? WHOLE : progress,
+                        null))
                 .stream()
                 .toList();
     }
@@ -123,8 +154,14 @@ class ProjectRecorder {
     private void describe(Project project, PastWorkbook workbook) {
         EarlierGates earlier = project.earlier();
         if (earlier != null) {
-            workbook.decided("past.decision.project", project.name(), earlier.gate(), earlier.decidedBy(), earlier.decidedOn(),
-                    amounts.of(project.budget().released(), Spendings.CURRENCY), amounts.of(project.budget().total(), Spendings.CURRENCY));
+            workbook.decided(
+                    "past.decision.project",
+                    project.name(),
+                    earlier.gate(),
+                    earlier.decidedBy(),
+                    earlier.decidedOn(),
+                    amounts.of(project.budget().released(), Spendings.CURRENCY),
+                    amounts.of(project.budget().total(), Spendings.CURRENCY));
         }
     }
 }

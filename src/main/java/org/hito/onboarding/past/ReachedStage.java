@@ -18,7 +18,8 @@ public enum ReachedStage {
         this.lastPassed = lastPassed;
     }
 
-    @Nullable Gate lastPassed() {
+    @Nullable
+    Gate lastPassed() {
         return lastPassed;
     }
 }

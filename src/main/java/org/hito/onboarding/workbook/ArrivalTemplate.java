@@ -27,7 +27,19 @@ import tools.jackson.databind.node.ObjectNode;
 public class ArrivalTemplate {
 
     private static final int WIDE = 30;
-    private static final List<AccountingField> LEDGER_COLUMNS = List.of(AccountingField.DAY, AccountingField.TYPE, AccountingField.AMOUNT, AccountingField.CURRENCY, AccountingField.CONTRIBUTOR, AccountingField.PURPOSE, AccountingField.PROJECT, AccountingField.CONCEPT, AccountingField.PAYEE, AccountingField.INVOICE, AccountingField.BUDGET_LINE, AccountingField.CATEGORY);
+    private static final List<AccountingField> LEDGER_COLUMNS = List.of(
+            AccountingField.DAY,
+            AccountingField.TYPE,
+            AccountingField.AMOUNT,
+            AccountingField.CURRENCY,
+            AccountingField.CONTRIBUTOR,
+            AccountingField.PURPOSE,
+            AccountingField.PROJECT,
+            AccountingField.CONCEPT,
+            AccountingField.PAYEE,
+            AccountingField.INVOICE,
+            AccountingField.BUDGET_LINE,
+            AccountingField.CATEGORY);
 
     private final ArrivalExample example;
     private final MessageSource texts;
@@ -53,16 +65,22 @@ public class ArrivalTemplate {
                 }
             }
             for (PastSheet kind : PastSheet.values()) {
-                headings(workbook.newWorksheet(Message.of(kind).in(texts)), kind.columns().stream().map(it -> kind.label(it).in(texts)).toList());
+                headings(
+                        workbook.newWorksheet(Message.of(kind).in(texts)),
+                        kind.columns().stream()
+                                .map(it -> kind.label(it).in(texts))
+                                .toList());
             }
-            headings(workbook.newWorksheet(text("ledger.title")), LEDGER_COLUMNS.stream().map(it -> Message.of(it).in(texts)).toList());
+            headings(
+                    workbook.newWorksheet(text("ledger.title")),
+                    LEDGER_COLUMNS.stream().map(it -> Message.of(it).in(texts)).toList());
             words(workbook.newWorksheet(text("creation.arrival.sheet.words")), choices(parts));
         }
     }
 
     private static void headings(Worksheet sheet, List<String> headings) {
-for (int i = 0; i < headings.size(); i++) {
-sheet.inlineString(0, i, headings.get(i));
+        for (int i = 0; i < headings.size(); i++) {
+            sheet.inlineString(0, i, headings.get(i));
             sheet.width(i, WIDE);
         }
         sheet.range(0, 0, 0, Math.max(0, headings.size() - 1))
@@ -105,12 +123,19 @@ sheet.inlineString(0, i, headings.get(i));
     private Map<String, List<String>> choices(List<SheetPart> parts) {
         Map<String, List<String>> choices = new LinkedHashMap<>();
         for (SheetPart part : parts) {
-            part.fields().forEach(it -> choices.put(part.name() + ": " + it.label(), it.options().stream().map(FormOption::label).toList()));
+            part.fields()
+                    .forEach(it -> choices.put(
+                            part.name() + ": " + it.label(),
+                            it.options().stream().map(FormOption::label).toList()));
         }
         for (PastSheet kind : PastSheet.values()) {
-            kind.columns().forEach(it -> choices.put(Message.of(kind).in(texts) + ": " + kind.label(it).in(texts), labels(it.options())));
+            kind.columns()
+                    .forEach(it -> choices.put(
+                            Message.of(kind).in(texts) + ": " + kind.label(it).in(texts), labels(it.options())));
         }
-        choices.put(text("ledger.title") + ": " + text("AccountingField.TYPE"), List.of(text("EntrySide.INCOME"), text("EntrySide.EXPENSE")));
+        choices.put(
+                text("ledger.title") + ": " + text("AccountingField.TYPE"),
+                List.of(text("EntrySide.INCOME"), text("EntrySide.EXPENSE")));
         choices.values().removeIf(List::isEmpty);
         return choices;
     }

@@ -34,7 +34,13 @@ public class ConfirmWorkbook implements ButtonCommand<Upload, WorkbookImports.Im
     private final ImportProgress progress;
     private final TransactionTemplate transaction;
 
-    ConfirmWorkbook(InitiativeImporter importer, WorkbookImports workbooks, Imports imports, UploadStore uploads, ImportProgress progress, TransactionTemplate transaction) {
+    ConfirmWorkbook(
+            InitiativeImporter importer,
+            WorkbookImports workbooks,
+            Imports imports,
+            UploadStore uploads,
+            ImportProgress progress,
+            TransactionTemplate transaction) {
         this.importer = importer;
         this.workbooks = workbooks;
         this.imports = imports;

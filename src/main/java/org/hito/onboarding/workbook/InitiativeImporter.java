@@ -59,7 +59,9 @@ public class InitiativeImporter implements Importer {
             FormTextSource formTexts,
             StartDrafts drafts,
             UploadStore uploads,
-            MessageSource texts, PastRecorder past, PastAccess access) {
+            MessageSource texts,
+            PastRecorder past,
+            PastAccess access) {
         this.start = start;
         this.known = known;
         this.example = example;
@@ -94,7 +96,10 @@ public class InitiativeImporter implements Importer {
         TaskForms.Handed form = forms.form(BringInInitiativeStart.class, null);
         FormSchema spanish = form.form().schema();
         FormSchema english = spanish.localised(formTexts.of(form.form(), Locale.ENGLISH));
-        return new WorkbookSchema(new InitiativeSchema(form, new FormVocabulary(List.of(spanish, english), texts), texts), past.schema(), scope);
+        return new WorkbookSchema(
+                new InitiativeSchema(form, new FormVocabulary(List.of(spanish, english), texts), texts),
+                past.schema(),
+                scope);
     }
 
     @Override
@@ -128,7 +133,8 @@ public class InitiativeImporter implements Importer {
 
     ObjectNode answers(Mapping mapping, WorkbookReport report) {
         InitiativeSchema schema = schema(mapping);
-        WorkbookAnswers answers = new WorkbookAnswers(((WorkbookSchema) mapping.schema()).formSheets(mapping), schema, example, report);
+        WorkbookAnswers answers =
+                new WorkbookAnswers(((WorkbookSchema) mapping.schema()).formSheets(mapping), schema, example, report);
         ObjectNode data = answers.read();
         answers.locate(start.errors(schema.form(), data), texts);
         return data;
@@ -143,7 +149,8 @@ public class InitiativeImporter implements Importer {
     /** Whether the form can take all that the upload holds. */
     public boolean fitsForm(Upload upload) {
         Mapping mapping = upload.mapping();
-        return upload.scope() == null && ((WorkbookSchema) mapping.schema()).formSheets(mapping).equals(mapping.sheets());
+        return upload.scope() == null
+                && ((WorkbookSchema) mapping.schema()).formSheets(mapping).equals(mapping.sheets());
     }
 
     /** Valid answers as the preview shows them. */
@@ -169,9 +176,9 @@ public class InitiativeImporter implements Importer {
     @Transactional
     public boolean saveAsDraft(Upload upload) {
         if (!fitsForm(upload)) {
-return false;
-}
-ReadSheets read = read(upload.mapping());
+            return false;
+        }
+        ReadSheets read = read(upload.mapping());
         if (!upload.mapping().settled() || !read.faults().isEmpty()) {
             return false;
         }

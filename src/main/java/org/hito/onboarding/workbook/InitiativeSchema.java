@@ -67,7 +67,10 @@ final class InitiativeSchema implements ImportSchema {
     /** A sheet of questions and answers needs no headings. */
     Sheet table(Grid grid, ToIntFunction<List<String>> knownHeadings) {
         Sheet sheet = Sheet.of(grid, knownHeadings, null);
-        return knownHeadings.applyAsInt(sheet.header()) < 2 && questionLayout.questionColumn(grid.rows()).isPresent() ? Sheet.of(grid, knownHeadings, 0) : sheet;
+        return knownHeadings.applyAsInt(sheet.header()) < 2
+                        && questionLayout.questionColumn(grid.rows()).isPresent()
+                ? Sheet.of(grid, knownHeadings, 0)
+                : sheet;
     }
 
     @Override

@@ -29,7 +29,9 @@ class NewRecords {
 
     /** The ids of all registered organisations. */
     Set<UUID> organisations() {
-        return Set.copyOf(jdbc.sql("SELECT id FROM organisation_view").query((row, n) -> row.getObject(1, UUID.class)).list());
+        return Set.copyOf(jdbc.sql("SELECT id FROM organisation_view")
+                .query((row, n) -> row.getObject(1, UUID.class))
+                .list());
     }
 
     /** The actors and contributors of the initiative that were not registered before. */
@@ -47,7 +49,9 @@ class NewRecords {
         List<ImportItem> items = new ArrayList<>(List.of(ImportItem.created("initiative", initiative)));
         List<Contribution> pledges = contributions.of(initiative);
         pledges.forEach(it -> items.add(ImportItem.created(Contribution.TYPE, it.id())));
-        pledges.stream().flatMap(it -> contributions.movements(it.id()).stream()).forEach(it -> items.add(ImportItem.created(LedgerEntry.TYPE, it.id())));
+        pledges.stream()
+                .flatMap(it -> contributions.movements(it.id()).stream())
+                .forEach(it -> items.add(ImportItem.created(LedgerEntry.TYPE, it.id())));
         return items;
     }
 }

@@ -34,7 +34,11 @@ public class PastAccess implements ReleaseCondition {
 
     @Bean
     ImportKind workbookImportKind(TeamAccess team) {
-        return new ImportKind(KIND, it -> team.readsConfidential(it.owner()), it -> permission(access.visible(it.owner())), it -> uploadPath(it.owner()));
+        return new ImportKind(
+                KIND,
+                it -> team.readsConfidential(it.owner()),
+                it -> permission(access.visible(it.owner())),
+                it -> uploadPath(it.owner()));
     }
 
     static String uploadPath(UUID initiative) {
@@ -44,16 +48,22 @@ public class PastAccess implements ReleaseCondition {
     /** The initiative, if it was brought in and the current user directs it. */
     public Initiative importable(UUID id) {
         Initiative initiative = access.visible(id);
-        permission(initiative).unless(arrivals.of(id).isEmpty(), NotBroughtIn::new).require();
+        permission(initiative)
+                .unless(arrivals.of(id).isEmpty(), NotBroughtIn::new)
+                .require();
         return initiative;
     }
 
     private Permission permission(Initiative initiative) {
-        return access.permission(initiative, TeamRole.DIRECTOR).and(initiative.status().work());
+        return access.permission(initiative, TeamRole.DIRECTOR)
+                .and(initiative.status().work());
     }
 
     @Override
     public Permission toRelease(UUID initiative) {
-        return Permission.granted().unless(imports.of(initiative).stream().anyMatch(PastImport::isPending), () -> new StateMoved("problem.past-not-confirmed"));
+        return Permission.granted()
+                .unless(
+                        imports.of(initiative).stream().anyMatch(PastImport::isPending),
+                        () -> new StateMoved("problem.past-not-confirmed"));
     }
 }

@@ -28,7 +28,12 @@ class TotalsReader {
     private final Projects projects;
     private final Spendings spendings;
 
-    TotalsReader(InitiativeHealth health, FundingPeriods periods, Contributions contributions, Projects projects, Spendings spendings) {
+    TotalsReader(
+            InitiativeHealth health,
+            FundingPeriods periods,
+            Contributions contributions,
+            Projects projects,
+            Spendings spendings) {
         this.health = health;
         this.periods = periods;
         this.contributions = contributions;
@@ -37,21 +42,33 @@ class TotalsReader {
     }
 
     WorkbookTotals read(UUID initiative, List<ImportItem> items) {
-        Map<String, Long> counts = items.stream().collect(Collectors.groupingBy(ImportItem::type, LinkedHashMap::new, Collectors.counting()));
+        Map<String, Long> counts = items.stream()
+                .collect(Collectors.groupingBy(ImportItem::type, LinkedHashMap::new, Collectors.counting()));
         return new WorkbookTotals(
-                counts.entrySet().stream().map(it -> new WorkbookTotals.RecordCount(it.getKey(), it.getValue())).toList(),
-                health.of(initiative), years(initiative), funders(initiative), projects(initiative));
+                counts.entrySet().stream()
+                        .map(it -> new WorkbookTotals.RecordCount(it.getKey(), it.getValue()))
+                        .toList(),
+                health.of(initiative),
+                years(initiative),
+                funders(initiative),
+                projects(initiative));
     }
 
     private List<WorkbookTotals.YearTotal> years(UUID initiative) {
         return periods.of(initiative, null).years().stream()
                 .flatMap(year -> periods.of(initiative, year).totals().stream().map(it -> total(year, it)))
-                .filter(it -> Stream.of(it.pledged(), it.received(), it.spent()).anyMatch(amount -> amount.signum() != 0))
+                .filter(it ->
+                        Stream.of(it.pledged(), it.received(), it.spent()).anyMatch(amount -> amount.signum() != 0))
                 .toList();
     }
 
     private static WorkbookTotals.YearTotal total(int year, CurrencyTotals it) {
-        return new WorkbookTotals.YearTotal(year, it.currency(), it.operating().promised().add(it.projects().promised()), it.operating().received().add(it.projects().received()), it.operating().spent().add(it.projects().spent()));
+        return new WorkbookTotals.YearTotal(
+                year,
+                it.currency(),
+                it.operating().promised().add(it.projects().promised()),
+                it.operating().received().add(it.projects().received()),
+                it.operating().spent().add(it.projects().spent()));
     }
 
     private List<WorkbookTotals.FunderTotal> funders(UUID initiative) {
@@ -60,7 +77,11 @@ class TotalsReader {
             totals.merge(
                     List.of(it.organisation(), it.currency()),
                     new WorkbookTotals.FunderTotal(it.contributor(), it.currency(), it.pledged(), it.received()),
-                    (first, next) -> new WorkbookTotals.FunderTotal(first.name(), first.currency(), first.pledged().add(next.pledged()), first.received().add(next.received())));
+                    (first, next) -> new WorkbookTotals.FunderTotal(
+                            first.name(),
+                            first.currency(),
+                            first.pledged().add(next.pledged()),
+                            first.received().add(next.received())));
         }
         return List.copyOf(totals.values());
     }
@@ -68,7 +89,8 @@ class TotalsReader {
     private List<WorkbookTotals.ProjectTotal> projects(UUID initiative) {
         return projects.all(projects.names(initiative).keySet()).stream()
                 .sorted(Comparator.comparing(Project::reference))
-                .map(it -> new WorkbookTotals.ProjectTotal(it.name(), it.stage(), it.budget().total(), it.budget().released(), spendings.total(it.id())))
+                .map(it -> new WorkbookTotals.ProjectTotal(
+                        it.name(), it.stage(), it.budget().total(), it.budget().released(), spendings.total(it.id())))
                 .toList();
     }
 }

@@ -50,7 +50,18 @@ public class WorkbookImports {
     private final DryRuns dryRuns;
     private final ImportProgress running;
 
-    WorkbookImports(InitiativeImporter importer, PastRecorder past, NewRecords newRecords, TotalsReader totals, ArrivalRegister arrivals, AskToConfirm council, Initiatives initiatives, ImportBatches batches, CommunityCalendar calendar, DryRuns dryRuns, ImportProgress running) {
+    WorkbookImports(
+            InitiativeImporter importer,
+            PastRecorder past,
+            NewRecords newRecords,
+            TotalsReader totals,
+            ArrivalRegister arrivals,
+            AskToConfirm council,
+            Initiatives initiatives,
+            ImportBatches batches,
+            CommunityCalendar calendar,
+            DryRuns dryRuns,
+            ImportProgress running) {
         this.importer = importer;
         this.past = past;
         this.newRecords = newRecords;
@@ -66,22 +77,29 @@ public class WorkbookImports {
 
     /** Call it outside any transaction. */
     public WorkbookPreview preview(Upload upload) {
-try (ImportProgress.Task task = running.track(upload.fileName())) {
-return preview(upload, task);
-}
-}
+        try (ImportProgress.Task task = running.track(upload.fileName())) {
+            return preview(upload, task);
+        }
+    }
 
-private WorkbookPreview preview(Upload upload, ImportProgress.Task progress) {
-return dryRuns.run(() -> {
+    private WorkbookPreview preview(Upload upload, ImportProgress.Task progress) {
+        return dryRuns.run(() -> {
             Run run = run(upload, progress);
             ReadSheets read = run.read();
             Recorded recorded = run.recorded();
-            return new WorkbookPreview(upload.id(), read.data(), read.faults(), read.problems(), read.warnings(), recorded == null ? List.of() : recorded.decisions(), recorded == null ? null : totals.read(recorded.initiative(), recorded.items()));
+            return new WorkbookPreview(
+                    upload.id(),
+                    read.data(),
+                    read.faults(),
+                    read.problems(),
+                    read.warnings(),
+                    recorded == null ? List.of() : recorded.decisions(),
+                    recorded == null ? null : totals.read(recorded.initiative(), recorded.items()));
         });
     }
 
     /** Call it in a transaction. */
-ImportedWorkbook confirm(Upload upload, ImportProgress.Task progress) {
+    ImportedWorkbook confirm(Upload upload, ImportProgress.Task progress) {
         Run run = run(upload, progress);
         Recorded recorded = run.recorded();
         if (recorded == null) {
@@ -90,7 +108,8 @@ ImportedWorkbook confirm(Upload upload, ImportProgress.Task progress) {
         if (recorded.items().isEmpty()) {
             throw StateMoved.slip("problem.workbook-nothing-new");
         }
-        UUID batch = batches.open(PastAccess.KIND, recorded.initiative(), upload.fileName()).id();
+        UUID batch = batches.open(PastAccess.KIND, recorded.initiative(), upload.fileName())
+                .id();
         batches.add(batch, recorded.items());
         if (upload.scope() == null || !recorded.decisions().isEmpty()) {
             council.imported(recorded.initiative(), batch, recorded.decisions());
@@ -108,11 +127,18 @@ ImportedWorkbook confirm(Upload upload, ImportProgress.Task progress) {
         }
         Set<UUID> organisationsBefore = newRecords.organisations();
         // The lock makes the second of two concurrent imports find the records of the first.
-        Initiative initiative = scope == null ? importer.bringIn(mapping, data, report) : initiatives.change(scope, it -> it);
+        Initiative initiative =
+                scope == null ? importer.bringIn(mapping, data, report) : initiatives.change(scope, it -> it);
         List<ImportItem> ofForm = scope == null ? newRecords.ofNewInitiative(initiative.id()) : List.of();
-        LocalDate arrivedOn = calendar.dayOf(arrivals.of(initiative.id()).orElseThrow().broughtAt());
+        LocalDate arrivedOn =
+                calendar.dayOf(arrivals.of(initiative.id()).orElseThrow().broughtAt());
         PastWorkbook workbook = past.record(initiative, arrivedOn, mapping.sheets(), report, progress);
-        List<ImportItem> items = Stream.of(newRecords.organisationsSince(initiative.id(), organisationsBefore), ofForm, workbook.items()).flatMap(List::stream).toList();
-        return new Run(report.result(data), report.hasFaults() ? null : new Recorded(initiative.id(), items, workbook.decisions()));
+        List<ImportItem> items = Stream.of(
+                        newRecords.organisationsSince(initiative.id(), organisationsBefore), ofForm, workbook.items())
+                .flatMap(List::stream)
+                .toList();
+        return new Run(
+                report.result(data),
+                report.hasFaults() ? null : new Recorded(initiative.id(), items, workbook.decisions()));
     }
 }

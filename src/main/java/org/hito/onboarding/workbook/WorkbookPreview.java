@@ -17,4 +17,11 @@ import tools.jackson.databind.node.ObjectNode;
  * @param decisions the earlier decisions that the council will be asked to confirm
  * @param totals null while there are faults
  */
-public record WorkbookPreview(UUID id, ObjectNode data, List<ReadSheets.Fault> faults, List<ProblemGroup> problems, List<ImportWarning> warnings, List<String> decisions, @Nullable WorkbookTotals totals) {}
+public record WorkbookPreview(
+        UUID id,
+        ObjectNode data,
+        List<ReadSheets.Fault> faults,
+        List<ProblemGroup> problems,
+        List<ImportWarning> warnings,
+        List<String> decisions,
+        @Nullable WorkbookTotals totals) {}

@@ -41,7 +41,9 @@ final class WorkbookReport implements PastFindings {
         remarks = new ArrayList<>(mapping.remarks());
         mapping.problems().forEach(it -> fault("", 0, "", it, ""));
         mapping.sheetChoices().stream()
-                .filter(it -> it.target().isEmpty() && !Vocabulary.words(texts, "creation.arrival.sheet.words").contains(it.name()))
+                .filter(it -> it.target().isEmpty()
+                        && !Vocabulary.words(texts, "creation.arrival.sheet.words")
+                                .contains(it.name()))
                 .forEach(it -> unused.add(it.name()));
         mapping.sheets().forEach(this::listUnused);
     }
@@ -80,7 +82,9 @@ final class WorkbookReport implements PastFindings {
 
     @Override
     public void note(String code, String sheet, String column, int row) {
-        notedRows.computeIfAbsent(new Subject(code, sheet, column), it -> new ArrayList<>()).add(row);
+        notedRows
+                .computeIfAbsent(new Subject(code, sheet, column), it -> new ArrayList<>())
+                .add(row);
     }
 
     @Override

@@ -51,7 +51,11 @@ final class WorkbookSchema implements ImportSchema {
 
     @Override
     public List<ImportTarget> targets() {
-        return Stream.of(scope == Scope.PAST ? List.<ImportTarget>of() : form.targets(), scope == Scope.FORM ? List.<ImportTarget>of() : past.targets()).flatMap(List::stream).toList();
+        return Stream.of(
+                        scope == Scope.PAST ? List.<ImportTarget>of() : form.targets(),
+                        scope == Scope.FORM ? List.<ImportTarget>of() : past.targets())
+                .flatMap(List::stream)
+                .toList();
     }
 
     @Override
@@ -70,8 +74,11 @@ final class WorkbookSchema implements ImportSchema {
             return Optional.empty();
         }
         Optional<ImportTarget> ofForm = form.proposeTarget(sheet);
-        Optional<ImportTarget> ofPast = past.proposeTarget(sheet).filter(it -> ofForm.isEmpty()
-                || (PastSchema.isComplete(it, sheet) && it.headings().count(sheet.header()) > ofForm.get().headings().count(sheet.header())));
+        Optional<ImportTarget> ofPast = past.proposeTarget(sheet)
+                .filter(it -> ofForm.isEmpty()
+                        || (PastSchema.isComplete(it, sheet)
+                                && it.headings().count(sheet.header())
+                                        > ofForm.get().headings().count(sheet.header())));
         return ofPast.or(() -> ofForm).filter(targets()::contains);
     }
 

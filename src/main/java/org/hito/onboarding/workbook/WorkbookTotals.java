@@ -11,7 +11,12 @@ import org.hito.project.register.ProjectStage;
  * @param records what the workbook adds, by type
  * @param status the pages in its reasons exist only after a confirmation
  */
-public record WorkbookTotals(List<RecordCount> records, Health status, List<YearTotal> years, List<FunderTotal> funders, List<ProjectTotal> projects) {
+public record WorkbookTotals(
+        List<RecordCount> records,
+        Health status,
+        List<YearTotal> years,
+        List<FunderTotal> funders,
+        List<ProjectTotal> projects) {
 
     public record RecordCount(String type, long count) {}
 
@@ -21,5 +26,6 @@ public record WorkbookTotals(List<RecordCount> records, Health status, List<Year
     public record FunderTotal(String name, String currency, BigDecimal pledged, BigDecimal received) {}
 
     /** In pesos. */
-    public record ProjectTotal(String name, ProjectStage stage, BigDecimal budget, BigDecimal released, BigDecimal spent) {}
+    public record ProjectTotal(
+            String name, ProjectStage stage, BigDecimal budget, BigDecimal released, BigDecimal spent) {}
 }

@@ -37,7 +37,8 @@ public class ImportedPlans {
     private static final String FIRST_REPORT = "UserTask_ReportQuarter";
 
     /** @param approvedBy in words */
-    public record EarlierPlan(int year, @Nullable String goal, LocalDate approvedOn, String approvedBy, List<YearAction> actions) {}
+    public record EarlierPlan(
+            int year, @Nullable String goal, LocalDate approvedOn, String approvedBy, List<YearAction> actions) {}
 
     private final Years years;
     private final YearActions actions;
@@ -47,7 +48,14 @@ public class ImportedPlans {
     private final Clock clock;
     private final Trail trail;
 
-    ImportedPlans(Years years, YearActions actions, Processes processes, JdbcClient jdbc, CommunityCalendar calendar, Clock clock, Trail trail) {
+    ImportedPlans(
+            Years years,
+            YearActions actions,
+            Processes processes,
+            JdbcClient jdbc,
+            CommunityCalendar calendar,
+            Clock clock,
+            Trail trail) {
         this.years = years;
         this.actions = actions;
         this.processes = processes;
@@ -64,7 +72,13 @@ public class ImportedPlans {
 
     /** Who approved an imported plan; empty for any other. */
     public Optional<String> approver(Year year) {
-        return year.approvedElsewhere() ? jdbc.sql("SELECT approved_by FROM operation_year WHERE id = ?").param(year.id()).query(String.class).optional().map(String::valueOf) : Optional.empty();
+        return year.approvedElsewhere()
+                ? jdbc.sql("SELECT approved_by FROM operation_year WHERE id = ?")
+                        .param(year.id())
+                        .query(String.class)
+                        .optional()
+                        .map(String::valueOf)
+                : Optional.empty();
     }
 
     /**
@@ -73,8 +87,11 @@ public class ImportedPlans {
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public ImportItem add(UUID initiative, EarlierPlan plan) {
-        Year open = years.open(initiative).map(it -> years.change(it.id(), same -> same)).orElseThrow();
-        boolean running = isBlank(open) && plan.year() >= Math.min(open.number(), calendar.today().getYear());
+        Year open = years.open(initiative)
+                .map(it -> years.change(it.id(), same -> same))
+                .orElseThrow();
+        boolean running = isBlank(open)
+                && plan.year() >= Math.min(open.number(), calendar.today().getYear());
         if (!running && plan.year() >= open.number()) {
             throw new StateMoved("problem.imported-plan-after-open-year", String.valueOf(open.number()));
         }
@@ -86,10 +103,13 @@ public class ImportedPlans {
         save(id, initiative, plan, running);
         Year year = years.get(id);
         actions.plan(id, plan.actions());
-        trail.record(YearTrail.standing(year, YearRecords.IMPORTED).with("firstQuarter", year.firstQuarter()).with("decidedBy", plan.approvedBy()));
+        trail.record(YearTrail.standing(year, YearRecords.IMPORTED)
+                .with("firstQuarter", year.firstQuarter())
+                .with("decidedBy", plan.approvedBy()));
         plan.actions().forEach(it -> trail.record(ActionLog.added(year, ActionLog.PLANNED, it)));
         if (running) {
-            processes.startAt(FIRST_REPORT, YearModel.ID, id.toString(), Map.of(YearModel.INITIATIVE, initiative.toString()));
+            processes.startAt(
+                    FIRST_REPORT, YearModel.ID, id.toString(), Map.of(YearModel.INITIATIVE, initiative.toString()));
         }
         // The number of the open year is needed to restore it.
         return new ImportItem(TYPE, id, running ? String.valueOf(open.number()) : null);
@@ -117,7 +137,10 @@ public class ImportedPlans {
                 .params(id, initiative, plan.year(), running ? "APPROVED" : "CLOSED")
                 .param(running ? begun.firstQuarter() : 1)
                 .param(plan.goal())
-                .params(Timestamp.from(now), Timestamp.from(calendar.at(plan.approvedOn(), LocalTime.NOON)), plan.approvedBy())
+                .params(
+                        Timestamp.from(now),
+                        Timestamp.from(calendar.at(plan.approvedOn(), LocalTime.NOON)),
+                        plan.approvedBy())
                 .param(running ? null : Timestamp.from(end.isAfter(now) ? now : end))
                 .update();
     }

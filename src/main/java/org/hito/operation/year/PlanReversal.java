@@ -40,7 +40,17 @@ class PlanReversal implements ImportReversal {
     private final MessageSource texts;
     private final Trail trail;
 
-    PlanReversal(Years years, YearActions actions, BeginYear beginYear, RowRemoval removal, History history, Processes processes, JdbcClient jdbc, CommunityCalendar calendar, MessageSource texts, Trail trail) {
+    PlanReversal(
+            Years years,
+            YearActions actions,
+            BeginYear beginYear,
+            RowRemoval removal,
+            History history,
+            Processes processes,
+            JdbcClient jdbc,
+            CommunityCalendar calendar,
+            MessageSource texts,
+            Trail trail) {
         this.years = years;
         this.actions = actions;
         this.beginYear = beginYear;
@@ -67,7 +77,8 @@ class PlanReversal implements ImportReversal {
             String replaced = item.replaced();
             if (year.reported() > 0 || (replaced != null && !year.open()) || isChanged(year, plan)) {
                 kept.put(year.id(), KeptReason.CHANGED);
-            } else if (removal.isUsed("operation_year", PARTS, year.id()) || plan.stream().anyMatch(it -> removal.isUsed("operation_action", Set.of(), it.id()))) {
+            } else if (removal.isUsed("operation_year", PARTS, year.id())
+                    || plan.stream().anyMatch(it -> removal.isUsed("operation_action", Set.of(), it.id()))) {
                 kept.put(year.id(), KeptReason.USED);
             } else {
                 plan.forEach(it -> trail.record(ActionLog.about(year, ActionLog.REMOVED, it)));
@@ -84,7 +95,8 @@ class PlanReversal implements ImportReversal {
 
     /** The import logged one entry for each action. */
     private boolean isChanged(Year year, List<YearAction> plan) {
-        Map<String, String> ids = plan.stream().collect(Collectors.toMap(it -> it.id().toString(), it -> ActionLog.ID));
+        Map<String, String> ids =
+                plan.stream().collect(Collectors.toMap(it -> it.id().toString(), it -> ActionLog.ID));
         return history.about(AuditStream.initiative(year.initiative()), ids, true, null, 1).items().stream()
                 .anyMatch(it -> !it.event().equals(ActionLog.PLANNED));
     }
@@ -97,15 +109,24 @@ class PlanReversal implements ImportReversal {
                         UPDATE operation_year SET year = ?, status = 'PLANNING', first_quarter = ?, goal = NULL, approved_at = NULL,
                           approved_by = NULL WHERE id = ?
                         """)
-                .params(number, Year.begun(year.initiative(), number, calendar.today(), year.begunAt()).firstQuarter(), year.id())
+                .params(
+                        number,
+                        Year.begun(year.initiative(), number, calendar.today(), year.begunAt())
+                                .firstQuarter(),
+                        year.id())
                 .update();
         beginYear.begun(years.get(year.id()));
     }
 
     @Override
     public Optional<Link> link(UUID id) {
-        return years.all(List.of(id)).stream().findFirst().map(it -> new Link(
-                texts.getMessage("operation.year", new Object[] {String.valueOf(it.number())}, LocaleContextHolder.getLocale()),
-                "/initiatives/" + it.initiative() + "/years/" + it.number()));
+        return years.all(List.of(id)).stream()
+                .findFirst()
+                .map(it -> new Link(
+                        texts.getMessage(
+                                "operation.year",
+                                new Object[] {String.valueOf(it.number())},
+                                LocaleContextHolder.getLocale()),
+                        "/initiatives/" + it.initiative() + "/years/" + it.number()));
     }
 }

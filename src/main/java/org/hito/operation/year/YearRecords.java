@@ -51,7 +51,8 @@ public class YearRecords implements RecordDeclaration {
             List.of("goal", "lastOutcome", "councilRemarks", "approvedAt", "closedAt");
 
     /** Makes the comparisons forget a year that an import replaced, or whose import was annulled. Its number identifies it. */
-    private static final Comparison.Amended REMOVALS = new Comparison.Amended(List.of(Amendable.annulledOnly(ImportedPlans.TYPE, "operation_year", REMOVED)), (event, value) -> value);
+    private static final Comparison.Amended REMOVALS = new Comparison.Amended(
+            List.of(Amendable.annulledOnly(ImportedPlans.TYPE, "operation_year", REMOVED)), (event, value) -> value);
 
     private final TrailedRows rows;
     private final ActionLog actions;
@@ -103,11 +104,16 @@ public class YearRecords implements RecordDeclaration {
                         "operation.year-closed",
                         "operation.year-decided",
                         "operation.year-ended",
-                        IMPORTED, REMOVED, PLAN_RECALLED, REPORT_RECALLED, PERIODS_CHANGED)
+                        IMPORTED,
+                        REMOVED,
+                        PLAN_RECALLED,
+                        REPORT_RECALLED,
+                        PERIODS_CHANGED)
                 .with(yearEvents())
                 .processes(READERS, "operating-year")
                 .otherLinks(YearRecords::links)
-                .comparedBy(() -> comparisons().stream().map(it -> it.amendedBy(REMOVALS)).toList())
+                .comparedBy(() ->
+                        comparisons().stream().map(it -> it.amendedBy(REMOVALS)).toList())
                 .comparedBy(actions::comparisons)
                 .with(new Baseline(ActionLog.KIND, actions::baseline))
                 .shownOn(YearRecords::actionsOn));
@@ -144,7 +150,9 @@ public class YearRecords implements RecordDeclaration {
         Object year = entry.data() == null ? null : entry.data().get(YEAR);
         return new AuditStream(entry.stream())
                 .initiative()
-                .filter(it -> year != null && entry.event().startsWith("operation.year-") && !entry.event().equals(REMOVED))
+                .filter(it -> year != null
+                        && entry.event().startsWith("operation.year-")
+                        && !entry.event().equals(REMOVED))
                 .map(it -> List.of(new Link("years", "/initiatives/" + it + "/years/" + year)))
                 .orElse(List.of());
     }
@@ -159,7 +167,15 @@ public class YearRecords implements RecordDeclaration {
                                 Match.LAST,
                                 years("SELECT initiative, year, first_quarter AS \"firstQuarter\" FROM operation_year"))
                         .since("firstQuarter"),
-                new Comparison("operation-year", Set.of(IMPORTED), List.of(YEAR), List.of("decidedBy"), Match.COPY, years("SELECT initiative, year, approved_by AS \"decidedBy\" FROM operation_year"), Reading::unlessErased).since("decidedBy"),
+                new Comparison(
+                                "operation-year",
+                                Set.of(IMPORTED),
+                                List.of(YEAR),
+                                List.of("decidedBy"),
+                                Match.COPY,
+                                years("SELECT initiative, year, approved_by AS \"decidedBy\" FROM operation_year"),
+                                Reading::unlessErased)
+                        .since("decidedBy"),
                 // A year has quarters unless an entry says otherwise.
                 new Comparison(
                         "operation-year",
@@ -174,7 +190,9 @@ public class YearRecords implements RecordDeclaration {
                 new Comparison(
                                 "operation-year",
                                 Set.of(
-                                        BEGUN, IMPORTED, "operation.year-decided",
+                                        BEGUN,
+                                        IMPORTED,
+                                        "operation.year-decided",
                                         "operation.year-closed",
                                         "operation.year-ended"),
                                 List.of(YEAR),

@@ -33,7 +33,12 @@ public class ImportedActivities implements ImportReversal {
     private final MessageSource texts;
     private final JsonMapper json;
 
-    ImportedActivities(OrganisationActivities activities, ActivityTable table, ImportProgress progress, MessageSource texts, JsonMapper json) {
+    ImportedActivities(
+            OrganisationActivities activities,
+            ActivityTable table,
+            ImportProgress progress,
+            MessageSource texts,
+            JsonMapper json) {
         this.activities = activities;
         this.table = table;
         this.progress = progress;
@@ -75,7 +80,8 @@ public class ImportedActivities implements ImportReversal {
     @Override
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
         Map<UUID, KeptReason> kept = new HashMap<>();
-        try (ImportProgress.Task task = progress.track(Message.of("actor.import.annulling").in(texts))) {
+        try (ImportProgress.Task task =
+                progress.track(Message.of("actor.import.annulling").in(texts))) {
             task.expect(items.size());
             task.inBatches(items, some -> restore(some, kept));
         }
@@ -101,6 +107,7 @@ public class ImportedActivities implements ImportReversal {
     @Override
     public Optional<Link> link(UUID record) {
         return Optional.ofNullable(activities.of(List.of(record)).get(record))
-                .map(it -> new Link(it.name() + " · " + String.join(", ", Codes.of(it).all()), "/actors/" + record));
+                .map(it -> new Link(
+                        it.name() + " · " + String.join(", ", Codes.of(it).all()), "/actors/" + record));
     }
 }

@@ -41,7 +41,12 @@ public class ImportedContacts implements ImportReversal {
     private final UnchangedRecords unchanged;
     private final JdbcClient jdbc;
 
-    ImportedContacts(RecordContact recording, CommunityProfile community, ObjectProvider<TaskForms> forms, UnchangedRecords unchanged, JdbcClient jdbc) {
+    ImportedContacts(
+            RecordContact recording,
+            CommunityProfile community,
+            ObjectProvider<TaskForms> forms,
+            UnchangedRecords unchanged,
+            JdbcClient jdbc) {
         this.recording = recording;
         this.community = community;
         this.forms = forms;

@@ -41,7 +41,8 @@ public class AdmissionPreview {
             return Map.of();
         }
         List<Organisation> organisations = register.after(initiative, rows);
-        List<Optional<Outcome>> found = of(initiative, organisations, i -> rows.get(i).chainLink());
+        List<Optional<Outcome>> found =
+                of(initiative, organisations, i -> rows.get(i).chainLink());
         Map<ActorFacts, Outcome> outcomes = new HashMap<>();
         for (int i = 0; i < rows.size(); i++) {
             ActorFacts row = rows.get(i);
@@ -51,7 +52,8 @@ public class AdmissionPreview {
     }
 
     /** @param links the chain link that was given for the organisation at an index */
-    List<Optional<Outcome>> of(UUID initiative, List<Organisation> organisations, IntFunction<@Nullable ChainLink> links) {
+    List<Optional<Outcome>> of(
+            UUID initiative, List<Organisation> organisations, IntFunction<@Nullable ChainLink> links) {
         Map<UUID, Enrolment> known = enrolments.last(initiative);
         Map<UUID, AdmissionTable.Elsewhere> elsewhere = table.elsewhere(
                 initiative, organisations.stream().map(Organisation::id).toList());

@@ -50,7 +50,14 @@ public class ListEnrolment {
     private final People people;
     private final JdbcClient jdbc;
 
-    ListEnrolment(AdmissionPreview preview, EnrolmentTable enrolments, ActorRegister register, Initiatives initiatives, Team team, People people, JdbcClient jdbc) {
+    ListEnrolment(
+            AdmissionPreview preview,
+            EnrolmentTable enrolments,
+            ActorRegister register,
+            Initiatives initiatives,
+            Team team,
+            People people,
+            JdbcClient jdbc) {
         this.preview = preview;
         this.enrolments = enrolments;
         this.register = register;
@@ -97,7 +104,8 @@ public class ListEnrolment {
                             .map(found ->
                                     new Verdict(found.status(), found.reasons(), !Admission.asked(known.get(it.id()))))
                             .orElseGet(() -> it.kind() == null
-                                    ? new Verdict(EnrolmentStatus.INCOMPLETE, List.of(ActorRegister.KIND_UNKNOWN), joined)
+                                    ? new Verdict(
+                                            EnrolmentStatus.INCOMPLETE, List.of(ActorRegister.KIND_UNKNOWN), joined)
                                     : new Verdict(EnrolmentStatus.ENROLLED, List.of(), joined)));
         }
         return verdicts;

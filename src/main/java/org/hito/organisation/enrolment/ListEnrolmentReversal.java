@@ -35,7 +35,15 @@ class ListEnrolmentReversal implements ImportReversal {
     private final CurrentActor currentActor;
     private final Trail trail;
 
-    ListEnrolmentReversal(JdbcClient jdbc, EnrolmentTable enrolments, DropEnrolment drop, Admission admission, ActorUses uses, TeamAccess team, CurrentActor currentActor, Trail trail) {
+    ListEnrolmentReversal(
+            JdbcClient jdbc,
+            EnrolmentTable enrolments,
+            DropEnrolment drop,
+            Admission admission,
+            ActorUses uses,
+            TeamAccess team,
+            CurrentActor currentActor,
+            Trail trail) {
         this.jdbc = jdbc;
         this.enrolments = enrolments;
         this.drop = drop;
@@ -112,8 +120,10 @@ class ListEnrolmentReversal implements ImportReversal {
         return jdbc.sql("SELECT name, organisation, initiative FROM actor WHERE id = ?")
                 .param(record)
                 .query((row, n) -> team.readsConfidential(row.getObject("initiative", UUID.class))
-                        ? Optional.of(new Link(row.getString("name"), "/actors/" + row.getString("organisation"))) : Optional.<Link>empty())
-.optional().flatMap(it -> it);
+                        ? Optional.of(new Link(row.getString("name"), "/actors/" + row.getString("organisation")))
+                        : Optional.<Link>empty())
+                .optional()
+                .flatMap(it -> it);
     }
 
     private List<ImportedActor> actors(Set<UUID> ids) {

@@ -29,7 +29,8 @@ class ImportedOrganisationUses implements ActorUses {
     private final ObjectProvider<RecordTypes> types;
     private final ObjectProvider<OrganisationUses> documents;
 
-    ImportedOrganisationUses(JdbcClient jdbc, ObjectProvider<RecordTypes> types, ObjectProvider<OrganisationUses> documents) {
+    ImportedOrganisationUses(
+            JdbcClient jdbc, ObjectProvider<RecordTypes> types, ObjectProvider<OrganisationUses> documents) {
         this.jdbc = jdbc;
         this.types = types;
         this.documents = documents;
@@ -58,7 +59,10 @@ class ImportedOrganisationUses implements ActorUses {
                                   to_jsonb(it) ->> 'initiative' = a.initiative::text,
                                   (to_jsonb(it) ->> 'row_since')::timestamptz >= a.row_since, removed))
                                 """
-                                        .formatted(it.table(), it.column(), it.table().equals("contribution") ? "removed" : "true")),
+                                        .formatted(
+                                                it.table(),
+                                                it.column(),
+                                                it.table().equals("contribution") ? "removed" : "true")),
                 Stream.of(
                         "removed AND EXISTS (SELECT 1 FROM actor_commitment WHERE actor = a.id)",
                         "removed AND EXISTS (SELECT 1 FROM actor_contact it WHERE organisation = a.organisation"

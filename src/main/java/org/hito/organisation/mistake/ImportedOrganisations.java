@@ -59,7 +59,16 @@ public class ImportedOrganisations implements ImportReversal {
     private final JdbcClient jdbc;
     private final JsonMapper json;
 
-    ImportedOrganisations(Organisations organisations, RegisterBatch register, OrganisationRows rows, ImportedOrganisationUses uses, Annulments annulments, ImportProgress progress, MessageSource texts, JdbcClient jdbc, JsonMapper json) {
+    ImportedOrganisations(
+            Organisations organisations,
+            RegisterBatch register,
+            OrganisationRows rows,
+            ImportedOrganisationUses uses,
+            Annulments annulments,
+            ImportProgress progress,
+            MessageSource texts,
+            JdbcClient jdbc,
+            JsonMapper json) {
         this.organisations = organisations;
         this.register = register;
         this.rows = rows;
@@ -103,7 +112,8 @@ public class ImportedOrganisations implements ImportReversal {
                     .list()
                     .forEach(it -> kept.put(it, KeptReason.CHANGED));
         }
-        try (ImportProgress.Task task = progress.track(Message.of("actor.import.annulling").in(texts))) {
+        try (ImportProgress.Task task =
+                progress.track(Message.of("actor.import.annulling").in(texts))) {
             task.expect(items.size());
             task.inBatches(items.stream().filter(it -> it.replaced() != null).toList(), some -> restore(some, kept));
             task.inBatches(created, some -> annul(some, grounds, kept));

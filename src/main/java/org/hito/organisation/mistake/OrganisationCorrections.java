@@ -176,8 +176,7 @@ class OrganisationCorrections implements Correctable<OrganisationCorrections.Ent
                     .with("grounds", grounds));
         }
         rows.delete(ids);
-        all.forEach(it -> annulments.add(
-                type(), it.id(), grounds, null, annulled(it)));
+        all.forEach(it -> annulments.add(type(), it.id(), grounds, null, annulled(it)));
     }
 
     static TrailEntry annulled(Organisation organisation) {

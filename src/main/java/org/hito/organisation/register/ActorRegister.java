@@ -176,7 +176,9 @@ public class ActorRegister {
     private ClusterActor insert(Known known, Organisation organisation, @Nullable ChainLink link) {
         String name = ClusterActor.normalised(organisation.name());
         String key = known.actors.containsKey(name)
-                ? name + " " + Objects.toString(organisation.taxId(), organisation.id().toString())
+                ? name + " "
+                        + Objects.toString(
+                                organisation.taxId(), organisation.id().toString())
                 : name;
         ClusterActor added = ClusterActor.first(UUID.randomUUID(), facts(organisation, link));
         store.insert(known.initiative, organisation.id(), key, added);

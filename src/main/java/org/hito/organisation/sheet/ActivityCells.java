@@ -26,8 +26,8 @@ final class ActivityCells {
     private static final int SAMPLE = 200;
 
     /** Separates codes, and not the words of a name that follows one. */
-    private static final Pattern SEPARATOR = Pattern.compile(
-            "(?:(?<!^[0-9]),|[;/|\\n]|(?<=[0-9]{4})(?:\\s+y\\s|\\s*-|\\s))\\s*(?=[A-Ua-u]?[0-9]{3})");
+    private static final Pattern SEPARATOR =
+            Pattern.compile("(?:(?<!^[0-9]),|[;/|\\n]|(?<=[0-9]{4})(?:\\s+y\\s|\\s*-|\\s))\\s*(?=[A-Ua-u]?[0-9]{3})");
 
     private final MappedSheet mapped;
     private final List<Integer> columns;

@@ -42,7 +42,12 @@ public class ChooseEnrolment implements InputCommand<ActorImport, ChooseEnrolmen
     private final ImportTable table;
     private final DetailTable details;
 
-    ChooseEnrolment(ActorImports imports, Organisations organisations, ImportEnrolment enrolment, ImportTable table, DetailTable details) {
+    ChooseEnrolment(
+            ActorImports imports,
+            Organisations organisations,
+            ImportEnrolment enrolment,
+            ImportTable table,
+            DetailTable details) {
         this.imports = imports;
         this.organisations = organisations;
         this.enrolment = enrolment;
@@ -61,7 +66,8 @@ public class ChooseEnrolment implements InputCommand<ActorImport, ChooseEnrolmen
                 ? check.choice("chainLink", input.chainLink(), ChainLink.values())
                 : null;
         String municipality = StringUtils.hasText(input.municipality())
-                ? check.line("municipality", input.municipality(), MAX_MUNICIPALITY).strip()
+                ? check.line("municipality", input.municipality(), MAX_MUNICIPALITY)
+                        .strip()
                 : null;
         check.validate();
         table.lock(file.id());
@@ -73,7 +79,8 @@ public class ChooseEnrolment implements InputCommand<ActorImport, ChooseEnrolmen
             UUID chosen = enrolment.authorised(Ids.ofInitiative(initiative)).id();
             ImportEnrolment.requireFewEnough(details.counts(file.id()).organisations());
             table.enrolment(
-                    file.id(), new EnrolmentChoice(chosen, link, Boolean.TRUE.equals(input.constituted()), municipality));
+                    file.id(),
+                    new EnrolmentChoice(chosen, link, Boolean.TRUE.equals(input.constituted()), municipality));
         }
         return imports.get(file.id());
     }

@@ -131,7 +131,9 @@ final class ColumnProposal {
         assign(DetailColumn.CONTACT_SURNAME, surnames);
         assign(DetailColumn.CONTACT_CONSENT, consents);
         first(DetailColumn.CONTACT_PHONE, phones.stream().filter(this::isFree).toList());
-        first(DetailColumn.CONTACT_POSITION, positions.stream().filter(this::isFree).toList());
+        first(
+                DetailColumn.CONTACT_POSITION,
+                positions.stream().filter(this::isFree).toList());
     }
 
     private List<Integer> candidates(DetailColumn field, IntPredicate heading) {

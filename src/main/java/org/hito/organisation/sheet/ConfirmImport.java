@@ -44,7 +44,8 @@ import org.springframework.util.StringUtils;
  */
 @CommandRoute(
         name = "confirm-import",
-        summary = "Import all valid rows with their enrolments, codes and contacts; 409 if one was registered in the meantime",
+        summary =
+                "Import all valid rows with their enrolments, codes and contacts; 409 if one was registered in the meantime",
         page = "/actors/imports/{id}/confirm",
         api = "POST /api/actor-imports/{id}/confirm",
         operation = "import_confirm",
@@ -87,7 +88,21 @@ public class ConfirmImport implements InputCommand<ActorImport, ConfirmImport.Se
     private final Clock clock;
     private final TransactionTemplate transaction;
 
-    ConfirmImport(ActorImports imports, Organisations organisations, UploadStore files, ImportProgress progress, RegisterBatch register, ImportedOrganisations imported, ImportEnrolment enrolment, ImportDetails details, ImportBatches batches, ImportTable table, Trail trail, CommunityCalendar calendar, Clock clock, TransactionTemplate transaction) {
+    ConfirmImport(
+            ActorImports imports,
+            Organisations organisations,
+            UploadStore files,
+            ImportProgress progress,
+            RegisterBatch register,
+            ImportedOrganisations imported,
+            ImportEnrolment enrolment,
+            ImportDetails details,
+            ImportBatches batches,
+            ImportTable table,
+            Trail trail,
+            CommunityCalendar calendar,
+            Clock clock,
+            TransactionTemplate transaction) {
         this.imports = imports;
         this.organisations = organisations;
         this.files = files;

@@ -59,7 +59,8 @@ final class ContactCells {
         if (!mapped.columns(DetailColumn.CONTACT_CONSENT.name()).stream().allMatch(it -> agrees(line.typed(it)))) {
             return new Result(null, REFUSED);
         }
-        ObjectNode sent = JsonNodeFactory.instance.objectNode().put("name", name).put("mail", mail);
+        ObjectNode sent =
+                JsonNodeFactory.instance.objectNode().put("name", name).put("mail", mail);
         Map.of("position", DetailColumn.CONTACT_POSITION, "phone", DetailColumn.CONTACT_PHONE)
                 .forEach((field, column) -> {
                     if (!text(line, column).isEmpty()) {
@@ -97,7 +98,9 @@ final class ContactCells {
                 .map(it -> text(line.typed(it)))
                 .collect(Collectors.joining(" "))
                 .strip();
-        return (" " + PlainName.of(name)).endsWith(" " + PlainName.of(surnames)) ? name : (name + " " + surnames).strip();
+        return (" " + PlainName.of(name)).endsWith(" " + PlainName.of(surnames))
+                ? name
+                : (name + " " + surnames).strip();
     }
 
     private String text(Sheet.Line line, DetailColumn column) {

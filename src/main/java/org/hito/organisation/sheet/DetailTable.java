@@ -49,7 +49,9 @@ class DetailTable {
                 .params(id, upload)
                 .param(people.stream().map(Person::line).toArray(Integer[]::new))
                 .param(people.stream().map(Person::organisation).toArray(UUID[]::new))
-                .param(people.stream().map(it -> json.writeValueAsString(it.person())).toArray(String[]::new))
+                .param(people.stream()
+                        .map(it -> json.writeValueAsString(it.person()))
+                        .toArray(String[]::new))
                 .update();
     }
 
@@ -106,6 +108,8 @@ class DetailTable {
 
     void delete(UUID id) {
         jdbc.sql("DELETE FROM actor_import_contact WHERE import = ?").param(id).update();
-        jdbc.sql("DELETE FROM actor_import_organisation WHERE import = ?").param(id).update();
+        jdbc.sql("DELETE FROM actor_import_organisation WHERE import = ?")
+                .param(id)
+                .update();
     }
 }

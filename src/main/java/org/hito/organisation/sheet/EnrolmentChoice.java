@@ -20,6 +20,14 @@ public record EnrolmentChoice(
         return it.kind() != ActorKind.FIRM
                 ? it
                 : it.learning(new ActorFacts(
-                        it.name(), null, chainLink, null, null, municipality, null, null, ActorFacts.ticked(constituted)));
+                        it.name(),
+                        null,
+                        chainLink,
+                        null,
+                        null,
+                        municipality,
+                        null,
+                        null,
+                        ActorFacts.ticked(constituted)));
     }
 }

@@ -36,7 +36,13 @@ public class FileCorrections {
     private final ImportedOrganisations imported;
     private final ImportBatches batches;
 
-    FileCorrections(ActorImports imports, ImportTable table, RegisterBatch register, RegisterExport export, ImportedOrganisations imported, ImportBatches batches) {
+    FileCorrections(
+            ActorImports imports,
+            ImportTable table,
+            RegisterBatch register,
+            RegisterExport export,
+            ImportedOrganisations imported,
+            ImportBatches batches) {
         this.imports = imports;
         this.table = table;
         this.register = register;

@@ -44,7 +44,9 @@ class HeadingWords {
         for (Topic topic : Topic.values()) {
             words.put(
                     topic,
-                    Vocabulary.words(texts, topic.key).stream().map(HeadingWords::spaced).toList());
+                    Vocabulary.words(texts, topic.key).stream()
+                            .map(HeadingWords::spaced)
+                            .toList());
         }
     }
 

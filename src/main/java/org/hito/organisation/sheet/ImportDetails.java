@@ -44,7 +44,8 @@ public class ImportDetails {
     private final Team team;
     private final People people;
 
-    ImportDetails(DetailTable details, ImportedActivities activities, ImportedContacts contacts, Team team, People people) {
+    ImportDetails(
+            DetailTable details, ImportedActivities activities, ImportedContacts contacts, Team team, People people) {
         this.details = details;
         this.activities = activities;
         this.contacts = contacts;
@@ -66,7 +67,8 @@ public class ImportDetails {
                 counts.codes(),
                 reachable.stream()
                         .filter(it -> recordable.remove(new ImportedContacts.Candidate(it.organisation(), it.person())))
-                        .map(it -> new ContactRow(it.line(), it.person().name(), it.person().mail()))
+                        .map(it -> new ContactRow(
+                                it.line(), it.person().name(), it.person().mail()))
                         .toList(),
                 counts.people() - reachable.size());
     }
@@ -123,7 +125,9 @@ public class ImportDetails {
     private static Map<UUID, Codes> codes(List<DetailTable.Row> rows) {
         return rows.stream()
                 .collect(Collectors.toMap(
-                        DetailTable.Row::organisation, it -> Objects.requireNonNull(it.codes()), (first, later) -> first));
+                        DetailTable.Row::organisation,
+                        it -> Objects.requireNonNull(it.codes()),
+                        (first, later) -> first));
     }
 
     private static List<ImportedContacts.Candidate> candidates(List<DetailTable.Person> people) {

@@ -31,7 +31,8 @@ public class ImportEnrolment {
      * @param stored null if the import registers it
      * @param completed with the values that the user has stated for all firms
      */
-    public record Candidate(int line, @Nullable Organisation stored, Organisation completed, ListEnrolment.Verdict verdict) {
+    public record Candidate(
+            int line, @Nullable Organisation stored, Organisation completed, ListEnrolment.Verdict verdict) {
 
         public boolean joins() {
             return !verdict.settled();
@@ -45,7 +46,13 @@ public class ImportEnrolment {
     private final ImportedOrganisations imported;
     private final InitiativeAccess access;
 
-    ImportEnrolment(ImportTable table, DetailTable details, RegisterBatch register, ListEnrolment enrolment, ImportedOrganisations imported, InitiativeAccess access) {
+    ImportEnrolment(
+            ImportTable table,
+            DetailTable details,
+            RegisterBatch register,
+            ListEnrolment enrolment,
+            ImportedOrganisations imported,
+            InitiativeAccess access) {
         this.table = table;
         this.details = details;
         this.register = register;
@@ -81,8 +88,8 @@ public class ImportEnrolment {
             return List.of();
         }
         List<DetailTable.Row> rows = details.rows(file.id(), ListEnrolment.MAX_ORGANISATIONS);
-        Map<UUID, Organisation> stored =
-                register.current(rows.stream().map(DetailTable.Row::organisation).toList());
+        Map<UUID, Organisation> stored = register.current(
+                rows.stream().map(DetailTable.Row::organisation).toList());
         Map<Integer, RegisterActorForm> fresh =
                 table.lines(file.id(), ImportTable.Which.GOOD, 0, ListEnrolment.MAX_ORGANISATIONS).stream()
                         .collect(Collectors.toMap(ImportLine::number, it -> Objects.requireNonNull(it.facts())));

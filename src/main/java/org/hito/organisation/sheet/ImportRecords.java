@@ -18,7 +18,10 @@ class ImportRecords implements RecordDeclaration {
     @Bean
     static ImportKind organisationImports(Organisations organisations) {
         return new ImportKind(
-                KIND, batch -> organisations.mayRead(), batch -> organisations.permission(), batch -> "/actors/imports");
+                KIND,
+                batch -> organisations.mayRead(),
+                batch -> organisations.permission(),
+                batch -> "/actors/imports");
     }
 
     @Override

@@ -106,7 +106,9 @@ class ImportTable {
     }
 
     void batch(UUID id, UUID batch) {
-        jdbc.sql("UPDATE actor_import SET batch = ? WHERE id = ?").params(batch, id).update();
+        jdbc.sql("UPDATE actor_import SET batch = ? WHERE id = ?")
+                .params(batch, id)
+                .update();
     }
 
     void add(UUID id, List<ImportLine> lines) {

@@ -31,7 +31,8 @@ public class OrganisationColumns {
         Vocabulary<String> headings = words.columns().map(Column::name);
         for (DetailColumn it : DetailColumn.values()) {
             String key = Message.of(it).key();
-            headings.add(it.name(), Vocabulary.words(texts, key)).add(it.name(), Vocabulary.words(texts, key + ".also"));
+            headings.add(it.name(), Vocabulary.words(texts, key))
+                    .add(it.name(), Vocabulary.words(texts, key + ".also"));
         }
         target = new ImportTarget(
                 "organisations",

@@ -32,7 +32,8 @@ public class OrganisationImporter implements Importer {
             OrganisationSchema schema,
             ReadActorFile reading,
             Organisations organisations,
-            MessageSource texts, ImportEnrolment enrolment) {
+            MessageSource texts,
+            ImportEnrolment enrolment) {
         this.flow = flow;
         this.schema = schema;
         this.reading = reading;

@@ -39,12 +39,18 @@ class ReadActorFile {
 
     /** The text of each warning about rows. */
     private static final Map<String, String> WARNINGS = Map.of(
-            NOT_FIRMS, "actor.import.firms-only",
-            INVALID_CODE, "actor.import.code-ignored",
-            REPEATED, "actor.import.repeated",
-            ContactCells.INVALID, "actor.import.contact-invalid",
-            ContactCells.REFUSED, "actor.import.contact-not-agreed",
-            ContactCells.PARTIAL, "actor.import.contact-value-ignored");
+            NOT_FIRMS,
+            "actor.import.firms-only",
+            INVALID_CODE,
+            "actor.import.code-ignored",
+            REPEATED,
+            "actor.import.repeated",
+            ContactCells.INVALID,
+            "actor.import.contact-invalid",
+            ContactCells.REFUSED,
+            "actor.import.contact-not-agreed",
+            ContactCells.PARTIAL,
+            "actor.import.contact-value-ignored");
 
     private final SheetWords words;
     private final HeadingWords topics;
@@ -60,7 +66,20 @@ class ReadActorFile {
     private final JsonMapper json;
     private final FormCommands commands;
 
-    ReadActorFile(SheetWords words, HeadingWords topics, OrganisationColumns proposals, KnownLines known, FoundCorrections corrections, RegisterBatch register, ImportedContacts contacts, ImportTable table, DetailTable details, People people, Clock clock, JsonMapper json, FormCommands commands) {
+    ReadActorFile(
+            SheetWords words,
+            HeadingWords topics,
+            OrganisationColumns proposals,
+            KnownLines known,
+            FoundCorrections corrections,
+            RegisterBatch register,
+            ImportedContacts contacts,
+            ImportTable table,
+            DetailTable details,
+            People people,
+            Clock clock,
+            JsonMapper json,
+            FormCommands commands) {
         this.words = words;
         this.topics = topics;
         this.proposals = proposals;
@@ -86,7 +105,8 @@ class ReadActorFile {
                 .flatMap(it -> table.find(it, person))
                 .filter(it -> it.open() && upload.id().equals(it.file()))
                 .map(ActorImport::enrolment)
-                .orElseGet(() -> upload.scope() == null ? null : new EnrolmentChoice(upload.scope(), null, false, null));
+                .orElseGet(
+                        () -> upload.scope() == null ? null : new EnrolmentChoice(upload.scope(), null, false, null));
         table.dropOpen(person);
         table.add(preview(id, upload, columns), person);
         FileRows rows = new FileRows(id, upload.id(), columns);
@@ -129,8 +149,8 @@ class ReadActorFile {
     private static MappingSummary summary(Mapping mapping, Map<String, List<Integer>> warnings) {
         MappingSummary summary = MappingSummary.of(mapping);
         List<Remark> remarks = new ArrayList<>(summary.remarks());
-        warnings.forEach((code, rows) -> remarks.add(
-                Remark.of(code, Message.of(Objects.requireNonNull(WARNINGS.get(code)), RowRanges.of(rows)))
+        warnings.forEach((code, rows) ->
+                remarks.add(Remark.of(code, Message.of(Objects.requireNonNull(WARNINGS.get(code)), RowRanges.of(rows)))
                         .inRows(rows)));
         return new MappingSummary(summary.sheets(), remarks);
     }
@@ -151,7 +171,8 @@ class ReadActorFile {
         FileRows(UUID id, UUID upload, Columns columns) {
             this.id = id;
             this.upload = upload;
-            check = new LineCheck(commands.form(RegisterOrganisation.class, null).schema(), columns, words, json);
+            check = new LineCheck(
+                    commands.form(RegisterOrganisation.class, null).schema(), columns, words, json);
             activities = new ActivityCells(columns.mapped());
             persons = new ContactCells(columns.mapped(), contacts.personFields(), topics);
             comparison =

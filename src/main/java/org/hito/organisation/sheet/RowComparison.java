@@ -84,7 +84,8 @@ final class RowComparison {
     private boolean isRepeated(ImportLine line, Map<String, Integer> firstRows) {
         return earlier != null
                 && line.good()
-                && (earlier.containsKey(identity(line)) || firstRows.putIfAbsent(identity(line), line.number()) != null);
+                && (earlier.containsKey(identity(line))
+                        || firstRows.putIfAbsent(identity(line), line.number()) != null);
     }
 
     private static String identity(ImportLine line) {

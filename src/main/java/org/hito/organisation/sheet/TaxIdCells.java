@@ -89,12 +89,17 @@ public final class TaxIdCells {
                     CHECK_DIGIT,
                     Message.of("actor.import.check-digit", column, evidence.example()),
                     List.of(
-                            new Question.Option(INCLUDED, Message.of("actor.import.check-digit.included", example(true))),
+                            new Question.Option(
+                                    INCLUDED, Message.of("actor.import.check-digit.included", example(true))),
                             new Question.Option(ABSENT, Message.of("actor.import.check-digit.absent", example(false)))),
                     open ? null : digitIncluded ? INCLUDED : ABSENT,
                     Remark.of(
                                     "CHECK_DIGIT_ASSUMED",
-                                    Message.of("actor.import.check-digit.assumed", column, evidence.example(), example(false)))
+                                    Message.of(
+                                            "actor.import.check-digit.assumed",
+                                            column,
+                                            evidence.example(),
+                                            example(false)))
                             .inColumns(columns)));
         }
         return questions;

@@ -60,7 +60,8 @@ public class DecideGate {
             OvertakeConditions overtakeConditions,
             Notices notices,
             Trail trail,
-            Clock clock, ObjectProvider<ReleaseCondition> conditions) {
+            Clock clock,
+            ObjectProvider<ReleaseCondition> conditions) {
         this.projects = projects;
         this.sheets = sheets;
         this.assessments = assessments;

@@ -42,7 +42,14 @@ public class ImportedProjects {
      * @param earlier null for an idea that has passed no gate
      * @param released at most the budget; zero without {@code earlier}. It counts as released from {@code begunOn}
      */
-    public record EarlierProject(Idea idea, LocalDate begunOn, @Nullable EarlierGates earlier, BigDecimal budget, BigDecimal released, List<Deliverable> deliverables, List<ExpectedResult> results) {}
+    public record EarlierProject(
+            Idea idea,
+            LocalDate begunOn,
+            @Nullable EarlierGates earlier,
+            BigDecimal budget,
+            BigDecimal released,
+            List<Deliverable> deliverables,
+            List<ExpectedResult> results) {}
 
     private final Projects projects;
     private final Processes processes;
@@ -50,7 +57,8 @@ public class ImportedProjects {
     private final CurrentActor actor;
     private final Trail trail;
 
-    ImportedProjects(Projects projects, Processes processes, CommunityCalendar calendar, CurrentActor actor, Trail trail) {
+    ImportedProjects(
+            Projects projects, Processes processes, CommunityCalendar calendar, CurrentActor actor, Trail trail) {
         this.projects = projects;
         this.processes = processes;
         this.calendar = calendar;
@@ -71,7 +79,13 @@ public class ImportedProjects {
                 .with("proposedAt", begun.toString())
                 .with("workingGroup", null)
                 .with("gate", project.gate().name());
-        trail.record(earlier == null ? entry : entry.with("earlierGate", earlier.gate().name()).with("decided", earlier.decidedOn().toString()).with("decidedBy", earlier.decidedBy()).with("minutes", earlier.minutes()));
+        trail.record(
+                earlier == null
+                        ? entry
+                        : entry.with("earlierGate", earlier.gate().name())
+                                .with("decided", earlier.decidedOn().toString())
+                                .with("decidedBy", earlier.decidedBy())
+                                .with("minutes", earlier.minutes()));
         return project;
     }
 
@@ -80,11 +94,12 @@ public class ImportedProjects {
         List<BudgetPart> parts = new ArrayList<>();
         EarlierGates earlier = it.earlier();
         if (earlier != null && it.released().signum() > 0) {
-            BudgetPart.Purpose purpose = switch (earlier.gate()) {
-                case G0 -> BudgetPart.Purpose.SCREENING;
-                case G1 -> BudgetPart.Purpose.FORMULATION;
-                case G2, G3, G4 -> BudgetPart.Purpose.EXECUTION;
-            };
+            BudgetPart.Purpose purpose =
+                    switch (earlier.gate()) {
+                        case G0 -> BudgetPart.Purpose.SCREENING;
+                        case G1 -> BudgetPart.Purpose.FORMULATION;
+                        case G2, G3, G4 -> BudgetPart.Purpose.EXECUTION;
+                    };
             parts.add(new BudgetPart(purpose, null, it.released(), begun));
         }
         BigDecimal rest = it.budget().subtract(it.released());
@@ -98,14 +113,20 @@ public class ImportedProjects {
     public void resume(Project project) {
         EarlierGates earlier = project.earlier();
         if (earlier == null || earlier.gate() != Gate.G4) {
-            processes.startAt(ProjectModels.stageOf(project.gate()), ProjectModels.GATING, project.id().toString(), Map.of("initiativeId", project.initiative().toString()));
+            processes.startAt(
+                    ProjectModels.stageOf(project.gate()),
+                    ProjectModels.GATING,
+                    project.id().toString(),
+                    Map.of("initiativeId", project.initiative().toString()));
             return;
         }
         Project closed = projects.change(project.id(), it -> {
             it.finishedElsewhere(noon(earlier.decidedOn()));
             return it;
         });
-        trail.record(ProjectTrail.moved(closed, ProjectTrail.FINISHED_ELSEWHERE).with("gate", Gate.G4.name()).with("decision", GateOutcome.GO.name()));
+        trail.record(ProjectTrail.moved(closed, ProjectTrail.FINISHED_ELSEWHERE)
+                .with("gate", Gate.G4.name())
+                .with("decision", GateOutcome.GO.name()));
     }
 
     /** At noon, the day is the same in the community's zone and in UTC. */

@@ -37,7 +37,13 @@ class ProjectReversal implements ImportReversal {
     private final Savepoints savepoints;
     private final Trail trail;
 
-    ProjectReversal(Projects projects, AnnulledProjectMoney money, RowRemoval removal, Processes processes, Savepoints savepoints, Trail trail) {
+    ProjectReversal(
+            Projects projects,
+            AnnulledProjectMoney money,
+            RowRemoval removal,
+            Processes processes,
+            Savepoints savepoints,
+            Trail trail) {
         this.projects = projects;
         this.money = money;
         this.removal = removal;
@@ -72,7 +78,9 @@ class ProjectReversal implements ImportReversal {
         }
         processes.end(ProjectModels.GATING, List.of(id.toString()));
         removal.removeIfUnused("project", PARTS, id);
-        trail.record(ProjectTrail.of(project, ProjectTrail.REMOVED).with(Amendable.RECORD, id.toString()).with("grounds", grounds));
+        trail.record(ProjectTrail.of(project, ProjectTrail.REMOVED)
+                .with(Amendable.RECORD, id.toString())
+                .with("grounds", grounds));
         return project;
     }
 

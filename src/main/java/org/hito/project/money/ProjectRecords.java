@@ -65,7 +65,8 @@ class ProjectRecords implements RecordDeclaration {
             "CASE WHEN s.body <> (SELECT i.body FROM council_item i WHERE i.id = s.item) THEN s.body END AS body";
 
     /** Entries that say what a project costs by then. */
-    private static final Set<String> BUDGETED = Set.of(ProjectTrail.IMPORTED, 
+    private static final Set<String> BUDGETED = Set.of(
+            ProjectTrail.IMPORTED,
             "project.proposed",
             "project.idea-revised",
             "project.screened",
@@ -75,7 +76,8 @@ class ProjectRecords implements RecordDeclaration {
             "project.gate-decided");
 
     /** Of these, the ones by which forms tell about criteria. */
-    private static final Set<String> TOLD = Set.of(ProjectTrail.IMPORTED, 
+    private static final Set<String> TOLD = Set.of(
+            ProjectTrail.IMPORTED,
             "project.proposed",
             "project.idea-revised",
             "project.screened",
@@ -84,11 +86,13 @@ class ProjectRecords implements RecordDeclaration {
             "project.results-reported");
 
     private static final Set<String> BEGUN = Set.of("project.proposed", ProjectTrail.IMPORTED);
-    private static final Set<String> DESCRIBED = Set.of("project.proposed", "project.idea-revised", ProjectTrail.IMPORTED);
+    private static final Set<String> DESCRIBED =
+            Set.of("project.proposed", "project.idea-revised", ProjectTrail.IMPORTED);
     private static final List<String> EARLIER = List.of("earlierGate", "decided", "decidedBy", "minutes");
 
     /** Makes the comparisons expect no rows of a project whose import was annulled. */
-    private static final Comparison.Amended REMOVALS = new Comparison.Amended(List.of(Amendable.annulledOnly(PROJECT, "project", ProjectTrail.REMOVED)), (event, value) -> value);
+    private static final Comparison.Amended REMOVALS = new Comparison.Amended(
+            List.of(Amendable.annulledOnly(PROJECT, "project", ProjectTrail.REMOVED)), (event, value) -> value);
 
     private static final List<String> IDEA = List.of("summary", "targetPublic", "intervention", "bottleneck");
 
@@ -99,7 +103,8 @@ class ProjectRecords implements RecordDeclaration {
     private static final String HOLD = GateOutcome.HOLD.name();
     private static final String KILL = GateOutcome.KILL.name();
 
-    private static final Set<String> MOVING = Set.of(ProjectTrail.FINISHED_ELSEWHERE, 
+    private static final Set<String> MOVING = Set.of(
+            ProjectTrail.FINISHED_ELSEWHERE,
             "project.gate-decided",
             "project.reopened",
             "project.resumed",
@@ -116,7 +121,7 @@ class ProjectRecords implements RecordDeclaration {
             Map.entry("HOLD", HOLD),
             Map.entry("KILL", KILL),
             Map.entry(ProjectTrail.FINISHED_ELSEWHERE, GO),
-Map.entry("project.reopened", GO),
+            Map.entry("project.reopened", GO),
             Map.entry("project.resumed", GO),
             Map.entry("project.taken-up", GO),
             Map.entry("project.submission-recalled", GO),
@@ -145,12 +150,13 @@ Map.entry("project.reopened", GO),
                 RecordType.of("spending", "project_spending")
                         .comparedAs("spending")
                         .comparedBy(() -> List.of(Annulments.comparison(
-                                rows,
-                                LedgerEntry.TYPE,
-                                "project.expense-annulled",
-                                "/projects/{id}",
-                                PROJECT,
-                                "SELECT id, project AS page FROM project_spending WHERE contribution IS NULL").amendedBy(REMOVALS)))
+                                        rows,
+                                        LedgerEntry.TYPE,
+                                        "project.expense-annulled",
+                                        "/projects/{id}",
+                                        PROJECT,
+                                        "SELECT id, project AS page FROM project_spending WHERE contribution IS NULL")
+                                .amendedBy(REMOVALS)))
                         .searchable(Searchable.of(
                                         "expense",
                                         "project_spending it JOIN project p ON p.id = it.project AND "
@@ -192,7 +198,11 @@ Map.entry("project.reopened", GO),
                                 .matching("it.purpose", Searchable.ORGANISATION)
                                 .noting("o.name")
                                 .visibleIf(scope -> scope.worksIn("it.initiative")))
-                        .events(ProjectTrail.FINISHED_ELSEWHERE, ProjectTrail.IMPORTED, ProjectTrail.REMOVED, "project.before-council",
+                        .events(
+                                ProjectTrail.FINISHED_ELSEWHERE,
+                                ProjectTrail.IMPORTED,
+                                ProjectTrail.REMOVED,
+                                "project.before-council",
                                 "project.ended-with-initiative",
                                 "project.formulated",
                                 "project.handed-over",
@@ -227,7 +237,9 @@ Map.entry("project.reopened", GO),
                                 "gate",
                                 "budget",
                                 "spending"))
-                        .comparedBy(() -> comparisons().stream().map(it -> it.amendedBy(REMOVALS)).toList()));
+                        .comparedBy(() -> comparisons().stream()
+                                .map(it -> it.amendedBy(REMOVALS))
+                                .toList()));
     }
 
     private PublishedEvents gateEvents() {
@@ -290,7 +302,8 @@ Map.entry("project.reopened", GO),
                         of("SELECT id AS project, initiative, gate FROM project")),
                 new Comparison(
                         PROJECT,
-                        Set.of("project.gate-decided", ProjectTrail.FINISHED_ELSEWHERE), List.of(PROJECT, "gate"),
+                        Set.of("project.gate-decided", ProjectTrail.FINISHED_ELSEWHERE),
+                        List.of(PROJECT, "gate"),
                         List.of("decision"),
                         COPY,
                         of(
@@ -404,11 +417,19 @@ Map.entry("project.reopened", GO),
                                         FROM project
                                         """))
                         .since("proposedAt", GROUP),
-                new Comparison(PROJECT, Set.of(ProjectTrail.IMPORTED), List.of(PROJECT), EARLIER, COPY, of(
-                                """
+                new Comparison(
+                                PROJECT,
+                                Set.of(ProjectTrail.IMPORTED),
+                                List.of(PROJECT),
+                                EARLIER,
+                                COPY,
+                                of(
+                                        """
                                 SELECT id AS project, initiative, earlier_gate AS "earlierGate", earlier_decided_on AS decided,
                                   earlier_decided_by AS "decidedBy", earlier_minutes AS minutes FROM project
-                                """), Reading::unlessErased).since(EARLIER.toArray(String[]::new)),
+                                """),
+                                Reading::unlessErased)
+                        .since(EARLIER.toArray(String[]::new)),
                 new Comparison(
                                 PROJECT,
                                 Set.of("project.formulated"),

@@ -62,7 +62,8 @@ final class CouncilView {
                 List.of(),
                 live.decisions().stream().map(it -> decision(it, sheets)).toList(),
                 live.decider(),
-                live.may(), live.earlierGates());
+                live.may(),
+                live.earlierGates());
     }
 
     private static BudgetPart part(BudgetPart live, List<BudgetPart> submitted) {

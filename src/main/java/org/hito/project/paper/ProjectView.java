@@ -88,7 +88,8 @@ public record ProjectView(
         List<Given> contributions,
         List<Decision> decisions,
         @Nullable Decider decider,
-        @Nullable List<String> may, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable EarlierGates earlierGates) {
+        @Nullable List<String> may,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable EarlierGates earlierGates) {
 
     /** Names of those who decide at its gates; on a sheet and once it has ended, of the director. */
     public List<String> deciders() {

@@ -174,8 +174,10 @@ public class ReadProject {
                 decided.stream()
                         .map(it -> decision(it, project, known, made, standIns))
                         .toList(),
-                decider, may, project.earlier());
-}
+                decider,
+                may,
+                project.earlier());
+    }
 
     private static Set<UUID> named(
             Project project,

@@ -78,7 +78,9 @@ public class Project {
             Idea idea,
             UUID proposer,
             Instant proposedAt,
-            Course course, @Nullable EarlierGates earlier, List<BudgetPart> parts,
+            Course course,
+            @Nullable EarlierGates earlier,
+            List<BudgetPart> parts,
             List<ExpectedResult> results,
             List<Deliverable> deliverables,
             List<Partner> partners,
@@ -93,7 +95,7 @@ public class Project {
         this.proposer = proposer;
         this.proposedAt = proposedAt;
         this.course = course;
-this.earlier = earlier;
+        this.earlier = earlier;
         this.parts = List.copyOf(parts);
         this.results = List.copyOf(results);
         this.deliverables = List.copyOf(deliverables);
@@ -112,7 +114,8 @@ this.earlier = earlier;
                 proposal.idea(),
                 proposer,
                 at,
-                Course.BEGINNING, null,
+                Course.BEGINNING,
+                null,
                 proposal.parts(),
                 proposal.results(),
                 List.of(),
@@ -123,9 +126,33 @@ this.earlier = earlier;
     }
 
     /** A project that began elsewhere. It is at the gate after the last one that it passed, or at G4 if it passed them all. */
-    static Project imported(Proposal proposal, @Nullable EarlierGates earlier, List<Deliverable> deliverables, String reference, UUID importer, Instant begun) {
-        Gate gate = earlier == null ? Gate.G0 : earlier.gate() == Gate.G4 ? Gate.G4 : earlier.gate().after();
-        return new Project(UUID.randomUUID(), reference, proposal.initiative(), null, proposal.idea(), importer, begun, Course.BEGINNING.at(gate), earlier, proposal.parts(), proposal.results(), deliverables, List.of(), List.of(), List.of(), null);
+    static Project imported(
+            Proposal proposal,
+            @Nullable EarlierGates earlier,
+            List<Deliverable> deliverables,
+            String reference,
+            UUID importer,
+            Instant begun) {
+        Gate gate = earlier == null
+                ? Gate.G0
+                : earlier.gate() == Gate.G4 ? Gate.G4 : earlier.gate().after();
+        return new Project(
+                UUID.randomUUID(),
+                reference,
+                proposal.initiative(),
+                null,
+                proposal.idea(),
+                importer,
+                begun,
+                Course.BEGINNING.at(gate),
+                earlier,
+                proposal.parts(),
+                proposal.results(),
+                deliverables,
+                List.of(),
+                List.of(),
+                List.of(),
+                null);
     }
 
     /** Closes an imported project that passed its last gate elsewhere. */
@@ -318,11 +345,11 @@ this.earlier = earlier;
     }
 
     /** Null unless it passed gates before it was imported. */
-public @Nullable EarlierGates earlier() {
-return earlier;
-}
+    public @Nullable EarlierGates earlier() {
+        return earlier;
+    }
 
-public UUID proposer() {
+    public UUID proposer() {
         return proposer;
     }
 

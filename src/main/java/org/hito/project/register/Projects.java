@@ -99,7 +99,12 @@ public class Projects implements ProjectNames {
     }
 
     /** Stores a project that began elsewhere. The caller writes the audit entry. */
-    public Project addImported(Proposal proposal, @Nullable EarlierGates earlier, List<Deliverable> deliverables, UUID importer, Instant begun) {
+    public Project addImported(
+            Proposal proposal,
+            @Nullable EarlierGates earlier,
+            List<Deliverable> deliverables,
+            UUID importer,
+            Instant begun) {
         return repository.save(Project.imported(proposal, earlier, deliverables, nextReference(), importer, begun));
     }
 

@@ -82,7 +82,8 @@ class WholeProjects {
                 IDEA.mapRow(row, n),
                 it.proposer(),
                 it.proposedAt(),
-                COURSE.mapRow(row, n), earlier(row),
+                COURSE.mapRow(row, n),
+                earlier(row),
                 it.parts(),
                 it.results(),
                 it.deliverables(),
@@ -94,6 +95,12 @@ class WholeProjects {
 
     private static @Nullable EarlierGates earlier(ResultSet row) throws SQLException {
         String gate = row.getString("earlier_gate");
-        return gate == null ? null : new EarlierGates(Gate.valueOf(gate), row.getObject("earlier_decided_on", LocalDate.class), row.getString("earlier_decided_by"), row.getString("earlier_minutes"));
+        return gate == null
+                ? null
+                : new EarlierGates(
+                        Gate.valueOf(gate),
+                        row.getObject("earlier_decided_on", LocalDate.class),
+                        row.getString("earlier_decided_by"),
+                        row.getString("earlier_minutes"));
     }
 }

@@ -42,16 +42,43 @@ public record BusinessBase(
 
     static BusinessBase withoutExtract(int participants, ClusterScope scope, List<RegisterExtract> extracts) {
         return new BusinessBase(
-                null, null, null, null, null, null, participants, scope, false, List.of(), extracts, null, List.of(),
-                null, List.of(), null);
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                participants,
+                scope,
+                false,
+                List.of(),
+                extracts,
+                null,
+                List.of(),
+                null,
+                List.of(),
+                null);
     }
 
     /** The response to an upload. */
     BusinessBase loaded(UUID id, List<ImportWarning> assumptions) {
         return new BusinessBase(
-                firms, participating, share, asOf, newFirms, closedFirms, participants, scope, outdated, outside,
-                extracts, notRenewed, participantsNotRenewed, ciiuRevision,
-                Stream.concat(assumptions.stream(), warnings.stream()).toList(), id);
+                firms,
+                participating,
+                share,
+                asOf,
+                newFirms,
+                closedFirms,
+                participants,
+                scope,
+                outdated,
+                outside,
+                extracts,
+                notRenewed,
+                participantsNotRenewed,
+                ciiuRevision,
+                Stream.concat(assumptions.stream(), warnings.stream()).toList(),
+                id);
     }
 
     public record FirmNotRenewed(UUID organisation, String name) {}

@@ -60,8 +60,7 @@ class BusinessBaseRecords implements RecordDeclaration {
             .audited("baseNewFirms", "new_firms", RegisterExtract::newFirms)
             .audited("baseClosedFirms", "closed_firms", RegisterExtract::closedFirms)
             .audited("baseWithdrawn", "withdrawn", RegisterExtract::withdrawn)
-            .audited(
-                    "baseDigest", "CASE WHEN digest = " + DIGEST + " THEN digest ELSE '' END", RegisterExtract::digest)
+            .audited("baseDigest", "CASE WHEN digest = " + DIGEST + " THEN digest ELSE '' END", RegisterExtract::digest)
             .audited("baseNotRenewed", "not_renewed", RegisterExtract::notRenewed)
             .audited("baseCiiuRevision", "ciiu_revision", RegisterExtract::ciiuRevision)
             .audited("baseComparedRevision", "compared_revision", RegisterExtract::comparedRevision)

@@ -46,7 +46,8 @@ public class BusinessBases implements SubjectLoader<RegisterExtract> {
             ExtractTable table,
             Participation participation,
             Organisations organisations,
-            TeamAccess team, MessageSource texts) {
+            TeamAccess team,
+            MessageSource texts) {
         this.jdbc = jdbc;
         this.table = table;
         this.participation = participation;
@@ -93,7 +94,8 @@ public class BusinessBases implements SubjectLoader<RegisterExtract> {
     private static List<FirmNotRenewed> notRenewed(List<Organisation> participants, ExtractTable.Matches matches) {
         Set<Long> lapsed = Set.copyOf(matches.lapsed());
         return participants.stream()
-                .filter(it -> Stream.ofNullable(it.taxId()).map(FirmCounter::number).anyMatch(lapsed::contains))
+                .filter(it ->
+                        Stream.ofNullable(it.taxId()).map(FirmCounter::number).anyMatch(lapsed::contains))
                 .map(it -> new FirmNotRenewed(it.id(), it.name()))
                 .sorted(Comparator.comparing(FirmNotRenewed::name))
                 .toList();

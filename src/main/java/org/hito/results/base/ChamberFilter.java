@@ -57,7 +57,8 @@ final class ChamberFilter {
     void requireAllFound() {
         if (!unmatched.isEmpty()) {
             String names = found.keySet().stream().filter(it -> !it.isEmpty()).collect(Collectors.joining("; "));
-            throw new BadInput("problem.extract-no-chamber", String.join(", ", unmatched), names.isEmpty() ? "—" : names);
+            throw new BadInput(
+                    "problem.extract-no-chamber", String.join(", ", unmatched), names.isEmpty() ? "—" : names);
         }
     }
 }

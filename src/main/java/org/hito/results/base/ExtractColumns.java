@@ -78,7 +78,13 @@ final class ExtractColumns {
                                 it.letter(), Message.of("base.question.column.option", it.name(), it.example())))
                         .toList(),
                 answer,
-                Remark.of("COLUMN_ASSUMED", Message.of("base.warning.column", label, rivals.get(0).name(), names))
+                Remark.of(
+                                "COLUMN_ASSUMED",
+                                Message.of(
+                                        "base.warning.column",
+                                        label,
+                                        rivals.get(0).name(),
+                                        names))
                         .inColumns(rivals.stream().map(SourceColumn::index).toList()));
     }
 

@@ -61,7 +61,8 @@ final class ExtractHeadings {
         if (LIKE_NIT.matcher(plain).find()) {
             return Optional.of(ExtractColumn.NIT);
         }
-        return LIKE_ACTIVITY.matcher(plain).find() && !NOT_MAIN_CODE.matcher(plain).find()
+        return LIKE_ACTIVITY.matcher(plain).find()
+                        && !NOT_MAIN_CODE.matcher(plain).find()
                 ? Optional.of(ExtractColumn.ACTIVITY)
                 : Optional.empty();
     }

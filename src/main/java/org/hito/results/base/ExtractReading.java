@@ -110,7 +110,8 @@ final class ExtractReading {
     }
 
     FirmCounter.Count count(ClusterScope scope, Set<Long> participants, LocalDate asOf) {
-        if (!scope.chamberWords().isEmpty() && columns.find(ExtractColumn.CHAMBER).isEmpty()) {
+        if (!scope.chamberWords().isEmpty()
+                && columns.find(ExtractColumn.CHAMBER).isEmpty()) {
             throw new BadInput("problem.extract-no-chamber-column", scope.chambers());
         }
         statuses.requireActive();
@@ -130,9 +131,10 @@ final class ExtractReading {
 
     private @Nullable Long nit(Function<SourceColumn, String> cells) {
         for (SourceColumn column : columns.taxIds()) {
-            CheckDigit verdict = checkDigit != null && column.equals(columns.taxIds().get(0))
-                    ? checkDigit
-                    : column.taxIds().checkDigit();
+            CheckDigit verdict =
+                    checkDigit != null && column.equals(columns.taxIds().get(0))
+                            ? checkDigit
+                            : column.taxIds().checkDigit();
             String cell = cells.apply(column);
             // A number whose last digit does not fit is read whole, even if the others have a check digit.
             Optional<TaxId.Typed> nit = TaxIdColumn.read(cell, verdict == CheckDigit.INCLUDED)

@@ -50,9 +50,9 @@ final class ExtractStatuses {
         if (cache.size() == MAX_CACHED) {
             cache.clear();
         }
-        return cache.computeIfAbsent(written, it -> RegistrationStatus.of(it)
-                .or(() -> answer(key(it)))
-                .orElse(RegistrationStatus.OTHER));
+        return cache.computeIfAbsent(
+                written,
+                it -> RegistrationStatus.of(it).or(() -> answer(key(it))).orElse(RegistrationStatus.OTHER));
     }
 
     private Optional<RegistrationStatus> answer(String key) {

@@ -152,8 +152,8 @@ final class FirmCounter implements Consumer<RegisterRow> {
 
     /** The tax ids whose last match meets a condition. Collecting a stream would take three times the memory. */
     private long[] nits(LongPredicate condition) {
-        IntPredicate wanted = it ->
-                (it == matches - 1 || matched[it] / RENEWALS != matched[it + 1] / RENEWALS) && condition.test(matched[it]);
+        IntPredicate wanted = it -> (it == matches - 1 || matched[it] / RENEWALS != matched[it + 1] / RENEWALS)
+                && condition.test(matched[it]);
         long[] nits = new long[(int) IntStream.range(0, matches).filter(wanted).count()];
         int next = 0;
         for (int match = 0; match < matches; match++) {

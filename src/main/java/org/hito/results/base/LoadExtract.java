@@ -43,7 +43,15 @@ public class LoadExtract {
     private final TransactionTemplate transaction;
     private final MessageSource texts;
 
-    LoadExtract(BusinessBases bases, ExtractImports imports, SheetStreamer streamer, ImportProgress progress, TeamAccess team, CommunityCalendar calendar, TransactionTemplate transaction, MessageSource texts) {
+    LoadExtract(
+            BusinessBases bases,
+            ExtractImports imports,
+            SheetStreamer streamer,
+            ImportProgress progress,
+            TeamAccess team,
+            CommunityCalendar calendar,
+            TransactionTemplate transaction,
+            MessageSource texts) {
         this.bases = bases;
         this.imports = imports;
         this.streamer = streamer;

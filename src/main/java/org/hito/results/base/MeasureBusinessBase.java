@@ -46,7 +46,12 @@ public class MeasureBusinessBase implements FormCommand<RegisterExtract, Measure
     private final ExtractImports imports;
 
     MeasureBusinessBase(
-            Indicators indicators, FormCommands commands, TeamAccess team, Amounts amounts, MessageSource texts, ExtractImports imports) {
+            Indicators indicators,
+            FormCommands commands,
+            TeamAccess team,
+            Amounts amounts,
+            MessageSource texts,
+            ExtractImports imports) {
         this.indicators = indicators;
         this.commands = commands;
         this.team = team;

@@ -26,7 +26,12 @@ class IndicatorReversal implements ImportReversal {
     private final FirmValues firmValues;
     private final History history;
 
-    IndicatorReversal(UnchangedRecords unchanged, Indicators indicators, Measurements measurements, FirmValues firmValues, History history) {
+    IndicatorReversal(
+            UnchangedRecords unchanged,
+            Indicators indicators,
+            Measurements measurements,
+            FirmValues firmValues,
+            History history) {
         this.unchanged = unchanged;
         this.indicators = indicators;
         this.measurements = measurements;
@@ -42,16 +47,23 @@ class IndicatorReversal implements ImportReversal {
     @Override
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
         Map<UUID, KeptReason> kept = new HashMap<>();
-        for (Indicator indicator : indicators.withIds(items.stream().map(ImportItem::record).toList())) {
+        for (Indicator indicator :
+                indicators.withIds(items.stream().map(ImportItem::record).toList())) {
             UUID id = indicators.locked(indicator.id()).id();
-            ChangeLog changes = ChangeLog.ofInitiative(indicator.initiative(), "results.targets-added", "results.baseline-frozen", "results.baseline-change-asked").about(id);
+            ChangeLog changes = ChangeLog.ofInitiative(
+                            indicator.initiative(),
+                            "results.targets-added",
+                            "results.baseline-frozen",
+                            "results.baseline-change-asked")
+                    .about(id);
             if (!measurements.of(id).isEmpty() || firmValues.exist(id)) {
                 kept.put(id, KeptReason.USED);
             } else if (!history.of(changes, 1).isEmpty()) {
                 kept.put(id, KeptReason.CHANGED);
             }
         }
-        kept.putAll(unchanged.annul(items.stream().filter(it -> !kept.containsKey(it.record())).toList(), grounds));
+        kept.putAll(unchanged.annul(
+                items.stream().filter(it -> !kept.containsKey(it.record())).toList(), grounds));
         return kept;
     }
 }

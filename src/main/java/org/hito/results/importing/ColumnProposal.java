@@ -299,10 +299,11 @@ final class ColumnProposal {
 
     /** The fields that other columns than the proposed ones could hold. */
     List<ColumnChoice> choices(List<@Nullable String> proposed) {
-        Function<MeasurementField, List<Integer>> of = field -> IntStream.range(0, Math.min(proposed.size(), columns.size()))
-                .filter(it -> field.name().equals(proposed.get(it)))
-                .boxed()
-                .toList();
+        Function<MeasurementField, List<Integer>> of =
+                field -> IntStream.range(0, Math.min(proposed.size(), columns.size()))
+                        .filter(it -> field.name().equals(proposed.get(it)))
+                        .boxed()
+                        .toList();
         List<ColumnChoice> choices = new ArrayList<>(List.of(ColumnChoice.between(VALUE.name(), of.apply(VALUE))));
         List<Integer> dates = of.apply(DAY);
         if (!dates.isEmpty() && of.apply(PERIOD_VALUES).isEmpty()) {
@@ -317,8 +318,7 @@ final class ColumnProposal {
 
     /** @param named whether the proposed date has a known heading, which only a similar heading can rival */
     private Stream<List<Integer>> otherDates(List<Column> unused, boolean named) {
-        Predicate<Column> suggested =
-                it -> it.isNamed(DAY) || it.isUnknown() && headings.suggestsDate(it.heading());
+        Predicate<Column> suggested = it -> it.isNamed(DAY) || it.isUnknown() && headings.suggestsDate(it.heading());
         Stream<List<Integer>> single = unused.stream()
                 .filter(it -> it.hasDates() && (suggested.test(it) || !named && it.isUnknown() && !it.isNumeric()))
                 .limit(MAX_RIVALS)

@@ -54,8 +54,8 @@ public record MeasurementPreview(Mapping mapping, List<CheckedValue> values, Lis
     public List<ImportWarning> warnings(MessageSource texts) {
         Stream<Remark> problems = mapping.problems().stream().map(it -> Remark.of("COLUMNS_UNCLEAR", it));
         // the API asks for the value column with its own parameter
-        Stream<Remark> aboutMapping =
-                mapping.remarks().stream().filter(it -> !ColumnChoice.key(VALUE.name()).equals(it.question()));
+        Stream<Remark> aboutMapping = mapping.remarks().stream()
+                .filter(it -> !ColumnChoice.key(VALUE.name()).equals(it.question()));
         return Stream.of(problems, valueColumn(), aboutMapping, remarks.stream())
                 .flatMap(it -> it)
                 .map(it -> it.in(texts))

@@ -45,7 +45,8 @@ class MeasurementWriter {
             ImportProgress progress,
             CurrentActor actor,
             Trail trail,
-            Clock clock, ImportBatches batches) {
+            Clock clock,
+            ImportBatches batches) {
         this.record = record;
         this.firms = firms;
         this.progress = progress;
@@ -57,7 +58,11 @@ class MeasurementWriter {
 
     @Bean
     static ImportKind measurementImports(TeamAccess team) {
-        return new ImportKind(KIND, it -> team.readsConfidential(it.owner()), it -> team.permission(it.owner()), it -> "/initiatives/" + it.owner() + "/results/lines");
+        return new ImportKind(
+                KIND,
+                it -> team.readsConfidential(it.owner()),
+                it -> team.permission(it.owner()),
+                it -> "/initiatives/" + it.owner() + "/results/lines");
     }
 
     /**
@@ -65,11 +70,13 @@ class MeasurementWriter {
      *
      * @return the id of the import; null if there is no value
      */
-    @Nullable UUID write(TextImport source, List<CheckedValue> values) {
+    @Nullable
+    UUID write(TextImport source, List<CheckedValue> values) {
         if (values.isEmpty()) {
             return null;
         }
-        UUID id = batches.open(KIND, source.initiative().id(), source.fileName()).id();
+        UUID id =
+                batches.open(KIND, source.initiative().id(), source.fileName()).id();
         Map<UUID, List<CheckedValue>> byIndicator = values.stream()
                 .collect(Collectors.groupingBy(it -> it.indicator().id(), TreeMap::new, Collectors.toList()));
         try (ImportProgress.Task task = progress.track(source.fileName())) {
@@ -81,23 +88,29 @@ class MeasurementWriter {
                                 .map(CheckedValue::measurement)
                                 .toList(),
                         batch -> batches.add(id, record.recordAll(indicator, batch)));
-                writeFirms(id, same.get(0).indicator(),
+                writeFirms(
+                        id,
+                        same.get(0).indicator(),
                         same.stream()
                                 .filter(it -> it.firm() != null)
                                 .map(this::firmValue)
                                 .toList(),
                         task);
-});
-}
-return id;
-}
+            });
+        }
+        return id;
+    }
 
     private void writeFirms(UUID batch, Indicator indicator, List<FirmValue> values, ImportProgress.Task task) {
         if (values.isEmpty()) {
             return;
         }
         task.inBatches(values, firms::addAll);
-        batches.add(batch, values.stream().map(it -> ImportItem.created(FirmValues.TYPE, it.id())).toList());
+        batches.add(
+                batch,
+                values.stream()
+                        .map(it -> ImportItem.created(FirmValues.TYPE, it.id()))
+                        .toList());
         trail.record(TrailEntry.of(AuditStream.initiative(indicator.initiative()), "results.firms-measured")
                 .with("id", indicator.id().toString())
                 .with("indicator", indicator.name())

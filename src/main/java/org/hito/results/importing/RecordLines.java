@@ -43,11 +43,13 @@ public class RecordLines implements InputCommand<TextImport, RecordLines.SentLin
             implements ExtraKeys {}
 
     /**
- * @param recorded does not count values that were already stored or that the text repeats
- * @param batch the id with which the import is annulled; absent if nothing was recorded
- */
+     * @param recorded does not count values that were already stored or that the text repeats
+     * @param batch the id with which the import is annulled; absent if nothing was recorded
+     */
     public record Recorded(
-            int recorded, @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<ImportWarning> warnings, @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID batch) {}
+            int recorded,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<ImportWarning> warnings,
+            @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID batch) {}
 
     private final MeasurementImporter importer;
     private final MeasurementWriter writer;

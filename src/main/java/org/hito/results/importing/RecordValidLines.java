@@ -42,10 +42,14 @@ public class RecordValidLines implements InputCommand<TextImport, RecordValidLin
             implements ExtraKeys {}
 
     /**
- * @param left the invalid lines below their headings; empty if all lines were recorded
- * @param batch the id with which the import is annulled; absent if nothing was recorded
- */
-    public record TakenIn(int recorded, String left, List<ImportWarning> warnings, @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID batch) {}
+     * @param left the invalid lines below their headings; empty if all lines were recorded
+     * @param batch the id with which the import is annulled; absent if nothing was recorded
+     */
+    public record TakenIn(
+            int recorded,
+            String left,
+            List<ImportWarning> warnings,
+            @JsonProperty("import") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UUID batch) {}
 
     private final MeasurementImporter importer;
     private final MeasurementWriter writer;
@@ -85,7 +89,8 @@ public class RecordValidLines implements InputCommand<TextImport, RecordValidLin
         return new TakenIn(
                 ready.size(),
                 invalidRows.isEmpty() ? "" : remainder(text, preview, invalidRows),
-                preview.warnings(texts), batch);
+                preview.warnings(texts),
+                batch);
     }
 
     /** The lines as they were sent, unless they would mean something else without the other lines. */

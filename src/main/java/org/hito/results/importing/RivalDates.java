@@ -35,7 +35,12 @@ final class RivalDates {
         boolean varies = dates.stream().flatMap(Optional::stream).distinct().count() > 1;
         Stream<List<Integer>> rivals = others.distinct().filter(columns -> {
             List<Optional<DateRange>> theirs = read(columns);
-            return (!varies || theirs.stream().flatMap(Optional::stream).distinct().count() > 1)
+            return (!varies
+                            || theirs.stream()
+                                            .flatMap(Optional::stream)
+                                            .distinct()
+                                            .count()
+                                    > 1)
                     && IntStream.range(0, lines.size()).anyMatch(it -> differ(dates.get(it), theirs.get(it)));
         });
         return new ColumnChoice(
@@ -44,7 +49,8 @@ final class RivalDates {
     }
 
     /** The rows whose date is outside the month or quarter that an unused column names. Without a year it is no choice. */
-    static Stream<Integer> outsideTheirMonth(MappedSheet mapped, MeasurementHeadings headings, List<SheetValue> values) {
+    static Stream<Integer> outsideTheirMonth(
+            MappedSheet mapped, MeasurementHeadings headings, List<SheetValue> values) {
         Sheet sheet = mapped.sheet();
         Map<Integer, LocalDate> dates = new HashMap<>();
         values.forEach(value -> dates.computeIfAbsent(value.row(), it -> value.date()));

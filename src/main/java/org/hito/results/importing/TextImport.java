@@ -20,7 +20,6 @@ public record TextImport(Initiative initiative, Answers answers, String fileName
     /** The variable of the target in which a page passes the file name. */
     public static final String FILE_NAME = "fileName";
 
-
     @Component
     static class Loader implements SubjectLoader<TextImport> {
         private static final List<String> PARAMETERS =

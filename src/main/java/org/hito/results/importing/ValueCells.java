@@ -117,14 +117,16 @@ final class ValueCells {
     private List<Source> sources() {
         return isValueColumnOpen(mapped)
                 ? List.of(new Source(null, "", "", null, ""))
-                : withoutLoneCaption(valueColumns(mapped).stream().map(this::source).toList());
+                : withoutLoneCaption(
+                        valueColumns(mapped).stream().map(this::source).toList());
     }
 
     /** One caption above some periods of a series is a note, such as the base of an index, unless a period repeats. */
     private List<Source> withoutLoneCaption(List<Source> sources) {
         Set<String> captions = sources.stream().map(Source::caption).collect(Collectors.toSet());
         long periodCount = sources.stream()
-                .map(it -> it.series() + " " + (it.period() == null ? "" : it.period().text()))
+                .map(it -> it.series() + " "
+                        + (it.period() == null ? "" : it.period().text()))
                 .distinct()
                 .count();
         if (captions.size() != 2 || !captions.remove("") || periodCount < sources.size()) {

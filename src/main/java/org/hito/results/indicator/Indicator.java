@@ -32,7 +32,6 @@ public record Indicator(
     /** The record type in the API. */
     public static final String TYPE = "indicator";
 
-
     public Series running() {
         return series.get(series.size() - 1);
     }

@@ -19,7 +19,6 @@ public class FirmValues implements ImportReversal {
     /** Their type among the items of an import. */
     public static final String TYPE = "firm-value";
 
-
     private static final Rows<FirmValue> ROW = Rows.of(FirmValue.class);
 
     private final JdbcClient jdbc;
@@ -43,7 +42,10 @@ public class FirmValues implements ImportReversal {
     }
 
     public boolean exist(UUID indicator) {
-        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM results_firm_value WHERE indicator = ?)").param(indicator).query(Boolean.class).single();
+        return jdbc.sql("SELECT EXISTS (SELECT 1 FROM results_firm_value WHERE indicator = ?)")
+                .param(indicator)
+                .query(Boolean.class)
+                .single();
     }
 
     /** Years of which there are any, newest first. */

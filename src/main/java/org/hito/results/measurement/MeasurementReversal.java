@@ -21,7 +21,11 @@ class MeasurementReversal implements ImportReversal {
     private final LateMeasurements late;
     private final ImportProgress progress;
 
-    MeasurementReversal(RowCorrections measurementCorrectionRegister, Indicators indicators, LateMeasurements late, ImportProgress progress) {
+    MeasurementReversal(
+            RowCorrections measurementCorrectionRegister,
+            Indicators indicators,
+            LateMeasurements late,
+            ImportProgress progress) {
         this.register = measurementCorrectionRegister;
         this.indicators = indicators;
         this.late = late;
@@ -35,8 +39,11 @@ class MeasurementReversal implements ImportReversal {
 
     @Override
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
-        List<StoredRow> rows = items.stream().flatMap(it -> register.stored(it.record()).stream()).toList();
-        List<UUID> measured = rows.stream().map(it -> it.id("indicator")).distinct().sorted().toList();
+        List<StoredRow> rows = items.stream()
+                .flatMap(it -> register.stored(it.record()).stream())
+                .toList();
+        List<UUID> measured =
+                rows.stream().map(it -> it.id("indicator")).distinct().sorted().toList();
         measured.forEach(indicators::locked);
         try (ImportProgress.Task task = progress.track("")) {
             task.expect(rows.size());

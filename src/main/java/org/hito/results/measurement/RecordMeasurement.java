@@ -134,12 +134,15 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
     @Transactional(propagation = Propagation.MANDATORY)
     public List<ImportItem> recordAll(UUID id, List<RecordMeasurementForm> forms) {
         Indicator indicator = indicators.locked(id);
-        List<Measurement> made = forms.stream().map(it -> createAndLog(indicator, it, Map.of())).toList();
+        List<Measurement> made =
+                forms.stream().map(it -> createAndLog(indicator, it, Map.of())).toList();
         measurements.addAll(id, made);
         if (made.stream().anyMatch(it -> !indicator.precedesBaseline(it.on()))) {
             late.overtaken(id);
         }
-        return made.stream().map(it -> ImportItem.created(Measurement.TYPE, it.id())).toList();
+        return made.stream()
+                .map(it -> ImportItem.created(Measurement.TYPE, it.id()))
+                .toList();
     }
 
     private Measurement keep(Indicator indicator, RecordMeasurementForm form, Map<String, String> evidence) {

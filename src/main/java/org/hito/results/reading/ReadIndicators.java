@@ -112,8 +112,11 @@ public class ReadIndicators {
     private ReadIndicator read(
             Indicator indicator, List<Measurement> measured, Decisions.Table table, @Nullable LocalDate ended) {
         Measurement newest = measured.isEmpty() ? null : measured.get(measured.size() - 1);
-        Measurement last =
-                newest != null && newest.series() == indicator.running().number() && !indicator.precedesBaseline(newest.on()) ? newest : null;
+        Measurement last = newest != null
+                        && newest.series() == indicator.running().number()
+                        && !indicator.precedesBaseline(newest.on())
+                ? newest
+                : null;
         Basis basis = Basis.of(indicator, last);
         int missed = last == null ? 0 : missed(indicator, last.on(), ended == null ? calendar.today() : ended);
         int lag = 0;
@@ -148,7 +151,7 @@ public class ReadIndicators {
             Baseline baseline = series.baseline();
             Measurement last = measured.stream()
                     .filter(it -> it.series() == series.number())
-.filter(it -> baseline == null || !it.on().isBefore(baseline.on()))
+                    .filter(it -> baseline == null || !it.on().isBefore(baseline.on()))
                     .reduce((before, after) -> after)
                     .orElse(null);
             if (replacedAt != null

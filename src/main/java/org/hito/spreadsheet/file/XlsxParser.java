@@ -46,7 +46,11 @@ final class XlsxParser {
     private boolean formula;
 
     private XlsxParser(
-            ZipFile zip, String main, WorkbookBuilder book, StringTable strings, BiFunction<String, Boolean, CellSink> sheets) {
+            ZipFile zip,
+            String main,
+            WorkbookBuilder book,
+            StringTable strings,
+            BiFunction<String, Boolean, CellSink> sheets) {
         this.zip = zip;
         this.main = main;
         this.book = book;
@@ -61,7 +65,11 @@ final class XlsxParser {
 
     /** @param sheets creates the sink of a sheet from its name and whether it is hidden */
     static void parse(
-            ZipFile zip, String main, WorkbookBuilder book, StringTable strings, BiFunction<String, Boolean, CellSink> sheets)
+            ZipFile zip,
+            String main,
+            WorkbookBuilder book,
+            StringTable strings,
+            BiFunction<String, Boolean, CellSink> sheets)
             throws IOException, XMLStreamException {
         new XlsxParser(zip, main, book, strings, sheets).readParts();
     }
@@ -153,7 +161,10 @@ final class XlsxParser {
         CellFormat format = style < styles.size() ? styles.get(style) : CellFormat.GENERAL;
         formula = false;
         String value = value(xml).strip();
-        if (formula && awaitsCalculation && ZERO.matcher(value).matches() && Set.of("", "n").contains(type)) {
+        if (formula
+                && awaitsCalculation
+                && ZERO.matcher(value).matches()
+                && Set.of("", "n").contains(type)) {
             grid.uncalculated(row, column);
             return;
         }

@@ -20,9 +20,8 @@ final class BlockChoice {
         List<Question.Option> options = new ArrayList<>();
         for (Block block : found) {
             String title = ColumnGroup.shorten(block.title());
-            String value = title.isEmpty() || title.equals(ALL) || blocks.containsKey(title)
-                    ? "#" + block.row()
-                    : title;
+            String value =
+                    title.isEmpty() || title.equals(ALL) || blocks.containsKey(title) ? "#" + block.row() : title;
             blocks.put(value, block);
             options.add(new Question.Option(
                     value, Message.of(title.isEmpty() ? "import.block.untitled" : "import.block", block.row(), title)));

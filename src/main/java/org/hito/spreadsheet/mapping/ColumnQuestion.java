@@ -113,7 +113,10 @@ final class ColumnQuestion {
     private static String text(Sheet.Line line, List<Integer> columns) {
         return columns.size() == 1
                 ? line.cell(columns.get(0))
-                : columns.stream().map(line::cell).collect(Collectors.joining(" ")).strip();
+                : columns.stream()
+                        .map(line::cell)
+                        .collect(Collectors.joining(" "))
+                        .strip();
     }
 
     private List<Integer> columnsOfField(List<String> fields) {

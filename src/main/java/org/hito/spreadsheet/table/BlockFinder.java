@@ -35,7 +35,8 @@ final class BlockFinder {
         this.sheet = sheet;
         this.tables = new TableFinder(grid, known);
         this.rows = grid.rows();
-        this.top = (int) rows.stream().filter(it -> it.number() < sheet.headingRow()).count();
+        this.top = (int)
+                rows.stream().filter(it -> it.number() < sheet.headingRow()).count();
         this.height = sheet.headingRows().size();
     }
 
@@ -110,7 +111,8 @@ final class BlockFinder {
             if (!subtitle && parts.isEmpty()) {
                 return List.of();
             }
-            if (subtitle && (parts.isEmpty() || !parts.get(parts.size() - 1).data().isEmpty())) {
+            if (subtitle
+                    && (parts.isEmpty() || !parts.get(parts.size() - 1).data().isEmpty())) {
                 parts.add(new Part(new ArrayList<>(), headings, new ArrayList<>()));
             }
             Part last = parts.get(parts.size() - 1);
@@ -169,7 +171,9 @@ final class BlockFinder {
             int headingRow = part.headings().get(0).number();
             List<Line> own = Stream.of(
                             sheetTitles,
-                            part.titles().stream().filter(it -> it.number() < headingRow).toList(),
+                            part.titles().stream()
+                                    .filter(it -> it.number() < headingRow)
+                                    .toList(),
                             part.headings(),
                             part.data())
                     .flatMap(List::stream)

@@ -47,9 +47,7 @@ final class NonDataRows {
         boolean across = width - first > 1
                 && row.typed(width - 1).copy()
                 && row.cell(width - 1).equals(row.cell(first));
-        return (across || isLabelledNote(row))
-                && row.hasOwnValue(first)
-                && row.filled() == 1;
+        return (across || isLabelledNote(row)) && row.hasOwnValue(first) && row.filled() == 1;
     }
 
     static boolean isLabelledNote(Line row) {

@@ -140,7 +140,8 @@ public class Imports {
             throw new TooLarge("problem.import-files", allowed);
         }
         CellBudget used = new CellBudget();
-        return Mapping.of(schema, files.stream().map(it -> it.open(reader, used)).toList(), answers);
+        return Mapping.of(
+                schema, files.stream().map(it -> it.open(reader, used)).toList(), answers);
     }
 
     private <T> T inTransaction(Supplier<T> work) {

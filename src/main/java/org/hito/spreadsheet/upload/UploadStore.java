@@ -87,7 +87,9 @@ public class UploadStore {
                         """)
                 .params(id, actor.person(), importer.name())
                 .query((row, n) -> new Stored(
-                        row.getObject("scope", UUID.class), json.readValue(row.getString("answers"), Answers.class), row.getLong("bytes")))
+                        row.getObject("scope", UUID.class),
+                        json.readValue(row.getString("answers"), Answers.class),
+                        row.getLong("bytes")))
                 .optional()
                 .orElseThrow(UploadStore::notFound);
     }
@@ -101,7 +103,11 @@ public class UploadStore {
 
     /** The name of the upload's first file. Empty for pasted text, and if the upload is gone. */
     public String fileName(UUID id) {
-        return jdbc.sql("SELECT name FROM spreadsheet_upload_file WHERE upload = ? AND position = 0").param(id).query(String.class).optional().orElse("");
+        return jdbc.sql("SELECT name FROM spreadsheet_upload_file WHERE upload = ? AND position = 0")
+                .param(id)
+                .query(String.class)
+                .optional()
+                .orElse("");
     }
 
     /** The name of the importer that an upload belongs to. */

@@ -18,8 +18,8 @@ public final class DateColumn {
 
     private static final LocalDate START_OF_1904 = LocalDate.of(1904, 1, 1);
 
-    private static final Pattern NUMBERED_WEEK =
-            Pattern.compile("(?i)\\d{4}[ /.-]*[swq]?\\d{1,2}(?<!^\\d{5})|[swq]?\\d{1,2}[ /.-]+\\d{4}|\\d{4}[ /.-]+[iv]+");
+    private static final Pattern NUMBERED_WEEK = Pattern.compile(
+            "(?i)\\d{4}[ /.-]*[swq]?\\d{1,2}(?<!^\\d{5})|[swq]?\\d{1,2}[ /.-]+\\d{4}|\\d{4}[ /.-]+[iv]+");
 
     /** The time of day in a spreadsheet's count of days. */
     private static final Pattern TIME_OF_SERIAL = Pattern.compile("(?<=^[3-6]\\d{4})[.,]\\d+$");

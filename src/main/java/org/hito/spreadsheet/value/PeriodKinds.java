@@ -44,7 +44,8 @@ final class PeriodKinds {
                 || rarerIsNamed(heading, context)
                 || fillsYear(PeriodKind.FOUR_MONTHS)
                 || fillsYear(PeriodKind.TWO_MONTHS)
-                || periods.stream().anyMatch(it -> read(it, PeriodKind.MONTH).isEmpty() && fits(it, PeriodKind.TWO_MONTHS))
+                || periods.stream()
+                        .anyMatch(it -> read(it, PeriodKind.MONTH).isEmpty() && fits(it, PeriodKind.TWO_MONTHS))
                 || byCells(COMMON, null).assumed();
         Convention<PeriodKind> byCells = byCells(rarer ? List.of(PeriodKind.values()) : COMMON, answer);
         if (!byCells.assumed()) {
@@ -52,8 +53,13 @@ final class PeriodKinds {
         }
         // Months are often padded with a zero. Longer periods rarely are, and then they start again each year.
         boolean paddedMonths = numbered.containsKey(TypedPeriod.Numeral.TWO_DIGITS)
-                && (lastDays(PeriodKind.MONTH).map(LocalDate::getYear).distinct().count() == 1
-                        || !rarerIsNamed(heading, context) && !byCells(COMMON, null).assumed());
+                && (lastDays(PeriodKind.MONTH)
+                                        .map(LocalDate::getYear)
+                                        .distinct()
+                                        .count()
+                                == 1
+                        || !rarerIsNamed(heading, context)
+                                && !byCells(COMMON, null).assumed());
         return PeriodParts.kindNamedBy(heading)
                 .or(() -> paddedMonths ? Optional.of(PeriodKind.MONTH) : Optional.empty())
                 .filter(byCells.readings(Locale.ROOT)::containsKey)

@@ -42,7 +42,8 @@ public final class PeriodParts {
 
     private static final Pattern WEEKS = Pattern.compile("\\b(semanas?|quincenas?|weeks?|fortnights?)\\b");
     private static final Set<String> DAY_HEADINGS = Set.of("dia", "day");
-    private static final Pattern NUMERAL = Pattern.compile("(?i)\\d{1,2}|iv|i{1,3}|vi?|primero?|segundo|tercero?|cuarto|quinto|sexto");
+    private static final Pattern NUMERAL =
+            Pattern.compile("(?i)\\d{1,2}|iv|i{1,3}|vi?|primero?|segundo|tercero?|cuarto|quinto|sexto");
     /** Open data portals format a year as a number: "2,025". */
     private static final Pattern GROUPED_YEAR = Pattern.compile("^([12])[.,](\\d{3})$");
 
@@ -108,7 +109,8 @@ public final class PeriodParts {
 
     /** Weeks and fortnights are numbered in too many ways to be dated. */
     static boolean namesWeeks(String heading) {
-        return WEEKS.matcher(PlainName.of(heading)).find() && kindNamedBy(heading).isEmpty();
+        return WEEKS.matcher(PlainName.of(heading)).find()
+                && kindNamedBy(heading).isEmpty();
     }
 
     private static String prefix(PeriodKind kind) {

@@ -36,7 +36,12 @@ public class StepSkips {
     private final MessageSource texts;
     private final CurrentActor actor;
 
-    StepSkips(RuntimeService runtime, RepositoryService repository, StepWaivers waivers, MessageSource texts, CurrentActor actor) {
+    StepSkips(
+            RuntimeService runtime,
+            RepositoryService repository,
+            StepWaivers waivers,
+            MessageSource texts,
+            CurrentActor actor) {
         this.runtime = runtime;
         this.repository = repository;
         this.waivers = waivers;
@@ -58,7 +63,8 @@ public class StepSkips {
     /** Skips the steps {@link #ahead} up to and including this one. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void skip(UUID initiative, String process, Set<String> elements, String last, String grounds) {
-        Position position = position(process, initiative.toString(), elements).orElseThrow(() -> StateMoved.slip("problem.task-done"));
+        Position position = position(process, initiative.toString(), elements)
+                .orElseThrow(() -> StateMoved.slip("problem.task-done"));
         int index = position.steps().stream().map(FlowNode::getId).toList().indexOf(last);
         if (index < 0) {
             throw StateMoved.slip("problem.task-done");
@@ -74,14 +80,20 @@ public class StepSkips {
     }
 
     private Optional<Position> position(String process, String businessKey, Set<String> elements) {
-        ProcessInstance instance = runtime.createProcessInstanceQuery().processDefinitionKey(process).processInstanceBusinessKey(businessKey).active().singleResult();
+        ProcessInstance instance = runtime.createProcessInstanceQuery()
+                .processDefinitionKey(process)
+                .processInstanceBusinessKey(businessKey)
+                .active()
+                .singleResult();
         List<String> active = instance == null ? List.of() : runtime.getActiveActivityIds(instance.getId());
         if (instance == null || active.size() != 1) {
             return Optional.empty();
         }
         List<FlowNode> steps = new ArrayList<>();
         List<FlowNode> targets = new ArrayList<>();
-        FlowNode step = repository.getBpmnModelInstance(instance.getProcessDefinitionId()).getModelElementById(active.get(0));
+        FlowNode step = repository
+                .getBpmnModelInstance(instance.getProcessDefinitionId())
+                .getModelElementById(active.get(0));
         while (step instanceof UserTask && elements.contains(step.getId()) && !steps.contains(step)) {
             FlowNode next = next(step, elements);
             if (next == null) {
@@ -100,13 +112,16 @@ public class StepSkips {
             return null;
         }
         FlowNode next = step.getOutgoing().iterator().next().getTarget();
-        if (next instanceof ExclusiveGateway gateway && elements.contains(gateway.getId()) && gateway.getDefault() != null) {
+        if (next instanceof ExclusiveGateway gateway
+                && elements.contains(gateway.getId())
+                && gateway.getDefault() != null) {
             next = gateway.getDefault().getTarget();
         }
         return next instanceof Task ? next : null;
     }
 
     private String name(String process, FlowNode step) {
-        return String.valueOf(texts.getMessage(process + "." + step.getId(), null, step.getName(), LocaleContextHolder.getLocale()));
+        return String.valueOf(
+                texts.getMessage(process + "." + step.getId(), null, step.getName(), LocaleContextHolder.getLocale()));
     }
 }

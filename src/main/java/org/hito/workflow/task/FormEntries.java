@@ -134,11 +134,11 @@ public class FormEntries implements GivenAnswers {
                         data.toString(),
                         author,
                         Timestamp.from(at))
-.param(partOf.equals(BROUGHT) ? null : partOf)
-.update();
-}
+                .param(partOf.equals(BROUGHT) ? null : partOf)
+                .update();
+    }
 
-/** What a task was completed with. */
+    /** What a task was completed with. */
     public Optional<FormEntry> ofTask(String task) {
         return jdbc.sql("SELECT * FROM inbox_entry WHERE task = ? AND grounds IS NULL")
                 .param(task)

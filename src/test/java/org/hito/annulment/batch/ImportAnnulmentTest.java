@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.hito.results.measurement.IndicatorSample;
 import org.hito.audit.AuditStream;
 import org.hito.audit.RecordCheck;
 import org.hito.audit.Trail;
@@ -21,6 +20,7 @@ import org.hito.finance.MoneyScene;
 import org.hito.platform.Savepoints;
 import org.hito.platform.StateMoved;
 import org.hito.results.indicator.Indicators;
+import org.hito.results.measurement.IndicatorSample;
 import org.hito.results.measurement.Measurement;
 import org.hito.results.measurement.Measurements;
 import org.hito.results.reading.ReadIndicator;
@@ -40,7 +40,8 @@ import tools.jackson.databind.json.JsonMapper;
 @HitoTest
 class ImportAnnulmentTest {
 
-    @Autowired ApplicationContext beans;
+    @Autowired
+    ApplicationContext beans;
 
     private MoneyScene scene;
 
@@ -54,15 +55,28 @@ class ImportAnnulmentTest {
         String indicator = IndicatorSample.define(scene, "Sacos");
         ImportSample.paste(scene, line(30, 11));
         String batch = ImportSample.paste(scene, line(30, 12) + line(20, 13) + line(10, 14));
-        String corrected = measurements(indicator).stream().filter(it -> it.value().intValue() == 13).findFirst().orElseThrow().id().toString();
+        String corrected = measurements(indicator).stream()
+                .filter(it -> it.value().intValue() == 13)
+                .findFirst()
+                .orElseThrow()
+                .id()
+                .toString();
         scene.correct(200, "measurement", corrected, "value", 15);
 
         JsonNode kept = scene.annul(200, "import", batch).path("kept");
 
-        assertThat(kept).extracting(it -> it.path("id").asString() + " " + it.path("reason").asString()).containsExactly(corrected + " CHANGED");
-        assertThat(measurements(indicator)).extracting(it -> it.value().intValue()).containsExactly(11, 15);
-        assertThat(scene.page("/confirmed-imports/" + batch)).contains("Alguien lo cambió", MoneyScene.GROUNDS).doesNotContain("??");
-        assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/results/lines")).contains("/confirmed-imports/" + batch);
+        assertThat(kept)
+                .extracting(
+                        it -> it.path("id").asString() + " " + it.path("reason").asString())
+                .containsExactly(corrected + " CHANGED");
+        assertThat(measurements(indicator))
+                .extracting(it -> it.value().intValue())
+                .containsExactly(11, 15);
+        assertThat(scene.page("/confirmed-imports/" + batch))
+                .contains("Alguien lo cambió", MoneyScene.GROUNDS)
+                .doesNotContain("??");
+        assertThat(scene.page("/initiatives/" + scene.stage.initiative() + "/results/lines"))
+                .contains("/confirmed-imports/" + batch);
         assertThat(scene.bean(RecordCheck.class).findAll()).isEmpty();
     }
 
@@ -71,7 +85,8 @@ class ImportAnnulmentTest {
         String indicator = IndicatorSample.define(scene, "Sacos");
         JsonNode before = scene.get(scene.path() + "/status");
         Supplier<List<Object>> reading = () -> {
-            ReadIndicator read = scene.bean(ReadIndicators.class).read(scene.bean(Indicators.class).ofTask(UUID.fromString(indicator)));
+            ReadIndicator read = scene.bean(ReadIndicators.class)
+                    .read(scene.bean(Indicators.class).ofTask(UUID.fromString(indicator)));
             return List.of(read.reading(), read.reason(), read.due());
         };
         List<Object> unmeasured = reading.get();
@@ -81,18 +96,25 @@ class ImportAnnulmentTest {
         assertThat(measurements(indicator)).hasSize(2);
         assertThat(reading.get()).isEqualTo(unmeasured);
         assertThat(scene.get(scene.path() + "/status")).isEqualTo(before);
-        assertThat(scene.bean(JdbcClient.class).sql("SELECT due FROM results_next_measurement WHERE indicator = ?::uuid").param(indicator).query(LocalDate.class).single()).isEqualTo(unmeasured.get(2));
+        assertThat(scene.bean(JdbcClient.class)
+                        .sql("SELECT due FROM results_next_measurement WHERE indicator = ?::uuid")
+                        .param(indicator)
+                        .query(LocalDate.class)
+                        .single())
+                .isEqualTo(unmeasured.get(2));
         assertThat(scene.page("/indicators/" + indicator)).doesNotContain("??");
     }
 
     @Test
     void aReceiptStaysIfALaterExpenseNeedsItAndAnAnnulledRowCanBeImportedAgain() {
         String pledge = scene.pledge(1000);
-        String file = "Fecha;Tipo;Valor;Concepto;Pagado a\n%1$s;Ingreso;700;Giro;\n%1$s;Gasto;300;Taller;Imprenta\n".formatted(scene.today);
+        String file = "Fecha;Tipo;Valor;Concepto;Pagado a\n%1$s;Ingreso;700;Giro;\n%1$s;Gasto;300;Taller;Imprenta\n"
+                .formatted(scene.today);
         String batch = account(pledge, file).path("import").asString();
         scene.spend(pledge, 50);
 
-        assertThat(scene.annul(200, "import", batch).path("kept").findValuesAsString("reason")).containsExactly("USED");
+        assertThat(scene.annul(200, "import", batch).path("kept").findValuesAsString("reason"))
+                .containsExactly("USED");
 
         assertThat(scene.contribution(pledge).path("received").asInt()).isEqualTo(700);
         assertThat(scene.contribution(pledge).path("spent").asInt()).isEqualTo(50);
@@ -103,8 +125,17 @@ class ImportAnnulmentTest {
     @Test
     void theInvitationsOfAListAreWithdrawn() {
         UUID administrator = scene.bean(CreationScene.class).person("admin", "ADMINISTRATOR");
-        JsonNode list = upload(administrator, "/api/invitation-lists", "Nombre;Correo\nInés Roa;" + UUID.randomUUID() + "@example.org");
-        JsonNode invited = scene.api.call(201, administrator, "POST /api/invitation-lists/" + list.path("id").asString() + "/send", null).get(0);
+        JsonNode list = upload(
+                administrator,
+                "/api/invitation-lists",
+                "Nombre;Correo\nInés Roa;" + UUID.randomUUID() + "@example.org");
+        JsonNode invited = scene.api
+                .call(
+                        201,
+                        administrator,
+                        "POST /api/invitation-lists/" + list.path("id").asString() + "/send",
+                        null)
+                .get(0);
         String route = "POST /api/records/import/" + invited.path("import").asString() + "/annul";
 
         scene.api.call(404, scene.stage.director(), route, Map.of("grounds", MoneyScene.GROUNDS));
@@ -120,18 +151,22 @@ class ImportAnnulmentTest {
     void aStepThatIsRolledBackLeavesNoAuditEntry() {
         CreationScene creation = scene.bean(CreationScene.class);
         Trail trail = scene.bean(Trail.class);
-        Function<String, TrailEntry> entry = event -> TrailEntry.of(AuditStream.initiative(scene.stage.initiative()), event);
+        Function<String, TrailEntry> entry =
+                event -> TrailEntry.of(AuditStream.initiative(scene.stage.initiative()), event);
 
         creation.inTransaction(() -> {
             trail.record(entry.apply("initiative.past-confirmed"));
             return assertThatThrownBy(() -> scene.bean(Savepoints.class).run(() -> {
-                trail.record(entry.apply("initiative.past-refused"));
-                scene.bean(Trail.EngineHistory.class).write();
-                throw new StateMoved("problem.not-found");
-            })).isInstanceOf(StateMoved.class);
+                        trail.record(entry.apply("initiative.past-refused"));
+                        scene.bean(Trail.EngineHistory.class).write();
+                        throw new StateMoved("problem.not-found");
+                    }))
+                    .isInstanceOf(StateMoved.class);
         });
 
-        assertThat(creation.trail(scene.stage)).containsOnlyOnce("initiative.past-confirmed").doesNotContain("initiative.past-refused");
+        assertThat(creation.trail(scene.stage))
+                .containsOnlyOnce("initiative.past-confirmed")
+                .doesNotContain("initiative.past-refused");
     }
 
     private String line(int daysAgo, int value) {
@@ -149,7 +184,12 @@ class ImportAnnulmentTest {
     }
 
     private JsonNode upload(UUID user, String path, String text) {
-        MockMultipartFile file = new MockMultipartFile("file", "datos.csv", null, text.getBytes(StandardCharsets.UTF_8));
-        return JsonMapper.shared().readTree(Answer.of(scene.api.mvc(), 201, multipart(path).file(file).with(scene.api.as().person(user))));
+        MockMultipartFile file =
+                new MockMultipartFile("file", "datos.csv", null, text.getBytes(StandardCharsets.UTF_8));
+        return JsonMapper.shared()
+                .readTree(Answer.of(
+                        scene.api.mvc(),
+                        201,
+                        multipart(path).file(file).with(scene.api.as().person(user))));
     }
 }

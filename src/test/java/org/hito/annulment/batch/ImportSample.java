@@ -2,9 +2,9 @@ package org.hito.annulment.batch;
 
 import java.util.List;
 import java.util.Map;
-import org.hito.results.measurement.IndicatorSample;
 import org.hito.annulment.RecordSample;
 import org.hito.finance.MoneyScene;
+import org.hito.results.measurement.IndicatorSample;
 
 /** Measurements that were pasted into the wrong indicator. */
 class ImportSample implements RecordSample {
@@ -17,7 +17,12 @@ class ImportSample implements RecordSample {
     @Override
     public Mistake prepare(MoneyScene scene) {
         IndicatorSample.define(scene, "Empresas certificadas");
-        return new Mistake(() -> paste(scene, "Empresas certificadas;" + scene.today + ";12;Sondeo rápido"), Map.of(), null, "Sondeo rápido", "Sondeo rápido");
+        return new Mistake(
+                () -> paste(scene, "Empresas certificadas;" + scene.today + ";12;Sondeo rápido"),
+                Map.of(),
+                null,
+                "Sondeo rápido",
+                "Sondeo rápido");
     }
 
     @Override
@@ -27,6 +32,8 @@ class ImportSample implements RecordSample {
 
     /** Returns the id of the import. */
     static String paste(MoneyScene scene, String text) {
-        return scene.post(200, scene.path() + "/measurements", Map.of("text", text)).path("import").asString();
+        return scene.post(200, scene.path() + "/measurements", Map.of("text", text))
+                .path("import")
+                .asString();
     }
 }

@@ -170,6 +170,4 @@ class QuestionnaireTest {
         values.put("town", town);
         return new CitedRow(values, "/", "");
     }
-
-
 }

@@ -132,12 +132,15 @@ class AttendanceImportTest {
     }
 
     private JsonNode confirm(int status, JsonNode preview) {
-        return scene.post(status, "/api/attendance-imports/" + preview.path("id").asString() + "/confirm", Map.of());
+        return scene.post(
+                status, "/api/attendance-imports/" + preview.path("id").asString() + "/confirm", Map.of());
     }
 
     private void mark(String firm, boolean came) {
         scene.post(
-                200, "/api/encounters/" + event + "/guests", Map.of("marks", List.of(Map.of("firm", firm, "came", came))));
+                200,
+                "/api/encounters/" + event + "/guests",
+                Map.of("marks", List.of(Map.of("firm", firm, "came", came))));
     }
 
     private JsonNode guests() {

@@ -29,7 +29,8 @@ class ListImportTest {
 
     private static final String IMPORTS = "/api/actor-imports";
     private static final String FIRMS = IMPORTS + "?kind=FIRM";
-    private static final String HEADINGS = "Razón social;NIT;Municipio;CIIU;Nombre del contacto;Correo;Autorizo el uso de mis datos\n";
+    private static final String HEADINGS =
+            "Razón social;NIT;Municipio;CIIU;Nombre del contacto;Correo;Autorizo el uso de mis datos\n";
 
     @Autowired
     ApplicationContext beans;
@@ -70,7 +71,9 @@ class ListImportTest {
         assertThat(read.path("warnings").findValuesAsString("code"))
                 .containsExactlyInAnyOrder("ORGANISATION_REPEATED", "CONTACT_NOT_AGREED", "ACTIVITY_CODE_IGNORED");
 
-        assertThat(verdicts(enrol(read, Map.of()))).first().isEqualTo("Alfa INCOMPLETE [NOT_CONSTITUTED, NO_CHAIN_LINK]");
+        assertThat(verdicts(enrol(read, Map.of())))
+                .first()
+                .isEqualTo("Alfa INCOMPLETE [NOT_CONSTITUTED, NO_CHAIN_LINK]");
         assertThat(verdicts(enrol(read)))
                 .containsExactly(
                         "Alfa ENROLLED []",
@@ -102,7 +105,9 @@ class ListImportTest {
         assertThat(list.actors()).isEmpty();
         assertThat(scene.get(scene.path() + "/enrolments").path("items")).isEmpty();
         list.assertNoAlarm(alfa);
-        assertThat(confirm(200, list.upload(FIRMS, file), Map.of()).path("imported").asInt())
+        assertThat(confirm(200, list.upload(FIRMS, file), Map.of())
+                        .path("imported")
+                        .asInt())
                 .isEqualTo(4);
     }
 
@@ -265,18 +270,27 @@ class ListImportTest {
 
         list.submit(
                 preview + "/enrolment",
-                "initiative", scene.stage.initiative().toString(),
-                "chainLink", "MACHINERY",
-                "municipality", "",
-                "constituted", "true");
+                "initiative",
+                scene.stage.initiative().toString(),
+                "chainLink",
+                "MACHINERY",
+                "municipality",
+                "",
+                "constituted",
+                "true");
         assertThat(scene.page(preview)).contains("agregar las 2").doesNotContain("No ocupa un eslabón");
         list.submit(
                 preview + "/confirm",
-                "doNotEnrol", "3",
-                "purpose", "SERVICES",
-                "obtained", "BY_MAIL",
-                "consentedOn", scene.today.toString(),
-                "consented", "true");
+                "doNotEnrol",
+                "3",
+                "purpose",
+                "SERVICES",
+                "obtained",
+                "BY_MAIL",
+                "consentedOn",
+                scene.today.toString(),
+                "consented",
+                "true");
         assertThat(list.actors()).containsExactly("Alfa PARTICIPANT");
         assertThat(contacts(list.id("Alfa #"))).contains("Ana Roa");
         assertThat(scene.page(preview)).contains("/confirmed-imports/");
@@ -287,7 +301,8 @@ class ListImportTest {
     void aLongListIsImportedAndAnnulledInBatches() {
         int rows = 2_600;
         StringBuilder file = new StringBuilder("Nombre;CIIU\n");
-        IntStream.range(0, rows).forEach(it -> file.append("Firma # ").append(it).append(";1311\n"));
+        IntStream.range(0, rows)
+                .forEach(it -> file.append("Firma # ").append(it).append(";1311\n"));
         JsonNode read = list.upload(FIRMS, list.csv(file + "Firma # 0;1311\n"));
         assertThat(read.path("bad").asInt()).isOne();
         scene.post(
@@ -344,7 +359,9 @@ class ListImportTest {
     }
 
     private String codes(String firm) {
-        return scene.get("/api/actors/" + firm + "/activity-codes").path("mainCode").asString();
+        return scene.get("/api/actors/" + firm + "/activity-codes")
+                .path("mainCode")
+                .asString();
     }
 
     private String contacts(String firm) {

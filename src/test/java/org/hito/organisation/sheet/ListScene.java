@@ -78,9 +78,8 @@ public final class ListScene {
 
     /** Submits a page's form, whose fields are given as names and values. Returns the page that follows. */
     public String submit(String path, String... fields) throws Exception {
-        MockHttpServletRequestBuilder request = post(path)
-                .with(scene.api.as().visitor(scene.stage.director()))
-                .with(csrf());
+        MockHttpServletRequestBuilder request =
+                post(path).with(scene.api.as().visitor(scene.stage.director())).with(csrf());
         for (int i = 0; i < fields.length; i += 2) {
             request.param(fields[i], fields[i + 1]);
         }

@@ -41,7 +41,7 @@ class KeptTablesTest {
             "engine_incident",
             "flyway_schema_history",
             "import_item",
-"inbox_audience",
+            "inbox_audience",
             "idempotency_key",
             "inbox_draft",
             "inbox_former_audience",

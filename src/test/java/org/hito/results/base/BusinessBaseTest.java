@@ -164,11 +164,13 @@ class BusinessBaseTest {
         assertThat(page(base, scene.adviser(stage))).doesNotContain(upload);
 
         assertThat(answer(400, upload, "status.MA", "ACTIVE")).contains("Responda las preguntas", "checked");
-        assertThat(answer(400, upload, "status.MA", "ACTIVE", "status.IA", "OTHER")).contains("camara_comercio");
+        assertThat(answer(400, upload, "status.MA", "ACTIVE", "status.IA", "OTHER"))
+                .contains("camara_comercio");
         submit(200, base + "/codes", "'codes':'351, 4321'");
         answer(302, upload, "status.MA", "ACTIVE", "status.IA", "OTHER");
 
-        assertThat(answer(400, upload, "status.MA", "ACTIVE", "status.IA", "OTHER")).contains("ya no está en espera");
+        assertThat(answer(400, upload, "status.MA", "ACTIVE", "status.IA", "OTHER"))
+                .contains("ya no está en espera");
         assertThat(read(base).path("extracts").findValuesAsString("firms")).containsExactly("3");
         answer(302, uploadOnPage(sample("chamber-extract.csv")), "discard", "true");
         assertThat(page(base, stage.director())).contains("activos: MA.").doesNotContain("«IA»");
@@ -216,7 +218,8 @@ class BusinessBaseTest {
         Answer.of(mvc, 200, post(annul).with(as.person(stage.director())), grounds);
 
         assertThat(read(base)).isEqualTo(before);
-        assertThat(read("/indicators/" + indicator + "/measurements").toString()).doesNotContain("33.33");
+        assertThat(read("/indicators/" + indicator + "/measurements").toString())
+                .doesNotContain("33.33");
     }
 
     @Test
@@ -334,7 +337,10 @@ class BusinessBaseTest {
                 .readTree(Answer.of(
                         mvc,
                         status,
-                        multipart("/api" + base).file(file).params(pairs(fields)).with(as.person(stage.director()))));
+                        multipart("/api" + base)
+                                .file(file)
+                                .params(pairs(fields))
+                                .with(as.person(stage.director()))));
     }
 
     /** Returns the id of the waiting extract. */

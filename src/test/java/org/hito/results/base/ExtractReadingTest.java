@@ -69,7 +69,8 @@ class ExtractReadingTest {
 
         assertThat(count(csv, Map.of(), "").nits()).containsExactly(900_111_222);
         assertThat(count(csv, answers, "").nits()).containsExactly(900_111_333);
-        assertThat(TestExtracts.<Integer>read(csv, answers, it -> it.revision(null))).isEqualTo(5);
+        assertThat(TestExtracts.<Integer>read(csv, answers, it -> it.revision(null)))
+                .isEqualTo(5);
         assertThatThrownBy(() -> TestExtracts.read(csv, answers, it -> it.revision(4)))
                 .hasMessage("problem.extract-other-revision");
         assertThatThrownBy(() -> count(csv, Map.of("columnFor.NIT", "C"), "")).hasMessage("problem.import-answer");
@@ -89,7 +90,8 @@ class ExtractReadingTest {
 
     @Test
     void aFirmThatMovedAwayIsNotCancelled() {
-        String csv = HEADINGS + "900111222;MATRÍCULA CANCELADA POR TRASLADO DE DOMICILIO;3511\n900111333;CANCELADA;3511\n";
+        String csv =
+                HEADINGS + "900111222;MATRÍCULA CANCELADA POR TRASLADO DE DOMICILIO;3511\n900111333;CANCELADA;3511\n";
 
         FirmCounter.Count count = count(csv, Map.of(), "");
 
@@ -141,9 +143,12 @@ class ExtractReadingTest {
     @Test
     void twoSheetsWithTheSameColumnsAreRejected() {
         TestWorkbook workbook = new TestWorkbook();
-        Stream.of("2025", "2026").forEach(it -> workbook.sheet(it, "NIT;Estado;CIIU").row(it, 900111222, "ACTIVA", 3511));
+        Stream.of("2025", "2026")
+                .forEach(it -> workbook.sheet(it, "NIT;Estado;CIIU").row(it, 900111222, "ACTIVA", 3511));
 
-        assertThatThrownBy(() -> TestExtracts.read(new ByteArrayResource(workbook.file().getBytes()), Map.of(), ExtractReading::questions))
-                .isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.messageKey()).isEqualTo("problem.sheet-several-tables"));
+        assertThatThrownBy(() -> TestExtracts.read(
+                        new ByteArrayResource(workbook.file().getBytes()), Map.of(), ExtractReading::questions))
+                .isInstanceOfSatisfying(ProblemException.class, it -> assertThat(it.messageKey())
+                        .isEqualTo("problem.sheet-several-tables"));
     }
 }

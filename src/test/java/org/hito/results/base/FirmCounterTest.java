@@ -38,8 +38,11 @@ class FirmCounterTest {
             StringBuilder csv = new StringBuilder("nit;estado;ciiu;camara\n");
             register.forEach(it -> csv.append(written(it, random)));
 
-            FirmCounter.Count count = TestExtracts.read(csv.toString(), Map.of(), it -> it.count(
-                    new ClusterScope(new UUID(0, 0), "0111, 351", "Medellín"), participants, TestExtracts.DAY));
+            FirmCounter.Count count = TestExtracts.read(
+                    csv.toString(),
+                    Map.of(),
+                    it -> it.count(
+                            new ClusterScope(new UUID(0, 0), "0111, 351", "Medellín"), participants, TestExtracts.DAY));
 
             assertThat(count.nits())
                     .isNotEmpty()
@@ -65,8 +68,8 @@ class FirmCounterTest {
 
     private static String written(Registration it, Random random) {
         TaxId nit = new TaxId(String.valueOf(it.nit));
-        return String.join(";",
-                
+        return String.join(
+                        ";",
                         any(
                                 random,
                                 List.of(
@@ -74,19 +77,17 @@ class FirmCounterTest {
                                         nit.toString(),
                                         "00000" + nit.digits(),
                                         nit.digits() + nit.checkDigit())),
-                
                         any(
                                 random,
                                 it.active
                                         ? List.of("ACTIVA", "Activo")
                                         : List.of("Cancelada", "MATRÍCULA CANCELADA LEY 1429")),
-                
                         String.format(
                                 Locale.ROOT,
                                 any(random, List.of("%d", "%04d", "D%04d", "%d.0", "%,d", "%04d - Nombre")),
                                 it.code),
-                
-                        it.local ? any(random, List.of("MEDELLIN PARA ANTIOQUIA", "Cámara de Medellín")) : "BOGOTA") + "\n";
+                        it.local ? any(random, List.of("MEDELLIN PARA ANTIOQUIA", "Cámara de Medellín")) : "BOGOTA")
+                + "\n";
     }
 
     private static <T> T any(Random random, List<T> values) {

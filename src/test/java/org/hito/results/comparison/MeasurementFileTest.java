@@ -114,7 +114,8 @@ class MeasurementFileTest {
         page(422, post(columns).param("block", "Cali").param("column.A", "DAY"), stage);
         String preview = next(
                 post(columns).param("block", "Cali").param("column.A", "DAY").param("columnFor.DAY", "B"), stage);
-        assertThat(page(200, get(preview), stage)).contains("Un valor está listo", "30 de septiembre de 2025", "Celda C6");
+        assertThat(page(200, get(preview), stage))
+                .contains("Un valor está listo", "30 de septiembre de 2025", "Celda C6");
         assertThat(page(200, get(columns), stage)).contains("name=\"columnFor.DAY\"", "value=\"ASSIGNED\"");
     }
 
@@ -137,7 +138,10 @@ class MeasurementFileTest {
                         .with(as.person(stage.director())));
         assertThat(JsonPath.<List<Number>>read(read, "$.lines[*].replaces")).containsExactly(7);
         assertThat(JsonPath.<List<String>>read(read, "$.warnings[*].code")).containsExactly("REPLACES");
-        String preview = next(multipart("/initiatives/" + stage.initiative() + "/results/lines/file").file(file), stage);
+        String preview = next(
+                multipart("/initiatives/" + stage.initiative() + "/results/lines/file")
+                        .file(file),
+                stage);
         assertThat(page(200, get(preview), stage))
                 .contains("Ahorro en compras, 3 de abril de 2026: 7 se reemplaza por 9");
     }

@@ -304,7 +304,10 @@ class MeasurementTableTest {
 
     @Test
     void asks_which_of_several_stacked_blocks_to_read() throws IOException {
-        Mapping mapping = answered(answered(file("stacked-city-blocks.csv"), "series", "Tasa de desocupación"), "indicator", "Ahorro en compras");
+        Mapping mapping = answered(
+                answered(file("stacked-city-blocks.csv"), "series", "Tasa de desocupación"),
+                "indicator",
+                "Ahorro en compras");
 
         assertThat(mapping.remarks()).first().satisfies(it -> {
             assertThat(it.code()).isEqualTo("BLOCKS_ASSUMED");
@@ -355,7 +358,8 @@ class MeasurementTableTest {
                 .containsExactly("Exp 2024-12-31 410000000", "Exp 2025-12-31 420000000");
 
         Mapping plants = text("Planta;Turno;Año;Ventas\nSur, 2;Día;2025;1\nSur, 2;Noche;2025;2\nEste;Día;2025;3");
-        Answers splitAtComma = new ImportOptions(null, null, null, null, null, List.of("group:Sur", "2 · Noche")).toAnswers();
+        Answers splitAtComma =
+                new ImportOptions(null, null, null, null, null, List.of("group:Sur", "2 · Noche")).toAnswers();
         assertThat(values(plants.with(splitAtComma))).containsExactly("Ven 2025-12-31 2");
     }
 
@@ -402,7 +406,8 @@ class MeasurementTableTest {
 
     @Test
     void warns_about_half_converted_dates() throws IOException {
-        assertThat(answered(file("half-converted-dates.xlsx"), "indicator", "Ventas").remarks())
+        assertThat(answered(file("half-converted-dates.xlsx"), "indicator", "Ventas")
+                        .remarks())
                 .extracting(it -> it.code() + it.rows())
                 .containsExactly("DATES_SWAPPED[2, 4]");
     }

@@ -115,7 +115,8 @@ class CsvParserTest {
     @ParameterizedTest
     @ValueSource(strings = {"IBM850", "x-MacRoman"})
     void warns_about_a_rare_encoding(String charset) {
-        assertThat(read("Nombre\nAna Muñoz Peña\nJosé", Charset.forName(charset)).left())
+        assertThat(read("Nombre\nAna Muñoz Peña\nJosé", Charset.forName(charset))
+                        .left())
                 .containsExactly(new LeftOut(LeftOut.Kind.RARE_ENCODING, 0, "Muñoz"));
     }
 

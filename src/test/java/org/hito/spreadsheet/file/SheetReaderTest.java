@@ -145,7 +145,8 @@ class SheetReaderTest {
         CellBudget used = new CellBudget();
         new SheetReader().open("first.csv", wide, used);
 
-        assertThatThrownBy(() -> new SheetReader().open("second.csv", wide, used)).isInstanceOf(TooLarge.class);
+        assertThatThrownBy(() -> new SheetReader().open("second.csv", wide, used))
+                .isInstanceOf(TooLarge.class);
     }
 
     private static void assertRejected(byte[] content, String key) {

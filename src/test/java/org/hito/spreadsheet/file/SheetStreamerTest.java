@@ -67,7 +67,7 @@ class SheetStreamerTest {
 
     @Test
     void doubtfulFilesAreRejected() {
-                rejects(new byte[0], "problem.file-empty");
+        rejects(new byte[0], "problem.file-empty");
         rejects(
                 ("nit,camara\n1,\"a\n" + "2,b\n".repeat(200_000)).getBytes(StandardCharsets.UTF_8),
                 "problem.sheet-quote");

@@ -39,8 +39,12 @@ class SmallHeapTest {
         write("rows.csv", text("x\n".repeat(10_000_000)));
         write("page.xls", text("<table>" + ("<tr><td>’" + "<td>abcdefgh".repeat(20)).repeat(48_000)));
         write("comment.xls", text("<table><!--" + "x".repeat(19 << 20) + "-->"));
-        write("texts.xlsx", workbook("sharedStrings", "</sst>", ("<si><t>’" + "x".repeat(999) + "</t></si>").repeat(23_000)));
-        write("attribute.xlsx", workbook("worksheets/sheet1", "</sheetData>", "<row a='" + "x".repeat(40 << 20) + "'/>"));
+        write(
+                "texts.xlsx",
+                workbook("sharedStrings", "</sst>", ("<si><t>’" + "x".repeat(999) + "</t></si>").repeat(23_000)));
+        write(
+                "attribute.xlsx",
+                workbook("worksheets/sheet1", "</sheetData>", "<row a='" + "x".repeat(40 << 20) + "'/>"));
 
         try (ChildJvm child = ChildJvm.start(HALF_OF_HEAP, SmallHeapTest.class, folder.toString())) {
             assertThat(child.awaitEnd().lines().filter(it -> it.contains(" -> ") || it.contains("OutOfMemory")))

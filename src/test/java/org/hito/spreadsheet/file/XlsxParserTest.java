@@ -153,7 +153,8 @@ class XlsxParserTest {
     @Test
     void a_zero_is_no_result_if_the_workbook_was_never_calculated() throws IOException {
         byte[] saved = withCells("<c r=\"D2\"><f>1+1</f><v>0</v></c><c><f>1+1</f><v>2</v></c><c><v>0</v></c>");
-        Sheet never = read(patched(saved, "xl/workbook.xml", "</workbook>", "<calcPr fullCalcOnLoad=\"1\"/></workbook>"));
+        Sheet never =
+                read(patched(saved, "xl/workbook.xml", "</workbook>", "<calcPr fullCalcOnLoad=\"1\"/></workbook>"));
 
         assertThat(read(saved).lines().get(0).cells()).endsWith("0", "2", "0");
         assertThat(never.lines().get(0).cells()).endsWith("#N/A", "2", "0");

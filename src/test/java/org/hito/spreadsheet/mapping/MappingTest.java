@@ -91,7 +91,8 @@ class MappingTest {
         });
         Answers page = Answers.NONE.with("column.A", "name").with("column.B", "");
         assertThat(mapping.with(page).settled()).isFalse();
-        assertThat(mapping.with(page.with("columnFor.name", "ASSIGNED")).settled()).isTrue();
+        assertThat(mapping.with(page.with("columnFor.name", "ASSIGNED")).settled())
+                .isTrue();
         for (Answers answers : List.of(
                 page.with("columnFor.name", "B"),
                 Answers.NONE.with("column.A", "").with("column.B", "name"),
@@ -99,7 +100,8 @@ class MappingTest {
             assertThat(mapping.with(answers).settled()).isTrue();
             assertThat(mapping.with(answers).sheet().columns("name")).containsExactly(1);
         }
-        assertThat(withRivalNames("name;firm;copy;blank\nAna;ANA;Ana;").settled()).isTrue();
+        assertThat(withRivalNames("name;firm;copy;blank\nAna;ANA;Ana;").settled())
+                .isTrue();
     }
 
     private static Mapping withRivalNames(String text) {

@@ -10,10 +10,10 @@ import org.hito.results.indicator.Indicator;
 import org.hito.spreadsheet.file.RowHandler;
 import org.hito.spreadsheet.file.SheetReader;
 import org.hito.spreadsheet.file.SheetStreamer;
+import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.ColumnGroup;
 import org.hito.spreadsheet.mapping.Mapping;
 import org.hito.spreadsheet.mapping.MappingSummary;
-import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Question;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.Sheet;
@@ -65,9 +65,8 @@ class MutatedFilesTest {
     @ValueSource(strings = {"all-cell-types.csv", "all-cell-types.xlsx"})
     void streamedFile(String name) throws IOException {
         byte[] valid = sample(name);
-        Mutator.check(
-                it -> it.file(valid),
-                it -> new SheetStreamer(reader).read(name, new ByteArrayResource(it), new AllCells()));
+        Mutator.check(it -> it.file(valid), it -> new SheetStreamer(reader)
+                .read(name, new ByteArrayResource(it), new AllCells()));
     }
 
     @ParameterizedTest
@@ -114,7 +113,8 @@ class MutatedFilesTest {
         Mapping mapping = Mapping.of(schema, List.of(workbook), Answers.NONE);
         describe(mapping);
         for (Question question : mapping.openQuestions()) {
-            describe(mapping.with(Answers.NONE.with(question.key(), question.options().get(0).value())));
+            describe(mapping.with(
+                    Answers.NONE.with(question.key(), question.options().get(0).value())));
         }
         workbook.sheets(row -> 0);
     }

@@ -7,7 +7,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FeelCellTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"not([1..20.5), >= 30)", "\"A\", \"B\"", "< date and time(\"2026-02-28T10:00:00\")", "true"})
+    @ValueSource(
+            strings = {"not([1..20.5), >= 30)", "\"A\", \"B\"", "< date and time(\"2026-02-28T10:00:00\")", "true"})
     void aDamagedCellIsReadOrRejected(String valid) {
         Mutator.check(it -> it.text(valid), text -> {
             for (OwnVariables.Kind kind : OwnVariables.Kind.values()) {

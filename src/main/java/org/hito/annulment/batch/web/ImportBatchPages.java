@@ -32,7 +32,8 @@ class ImportBatchPages {
         model.addAttribute("heading", imports.title(batch));
         model.addAttribute("uploadPath", imports.permission(batch).isGranted() ? imports.uploadPath(batch) : null);
         model.addAttribute("counts", batches.counts(batch.id()));
-        model.addAttribute("annulment", annulments.find(ImportBatch.TYPE, batch.id()).orElse(null));
+        model.addAttribute(
+                "annulment", annulments.find(ImportBatch.TYPE, batch.id()).orElse(null));
         model.addAttribute("kept", imports.kept(batch));
         return "annulment/import";
     }

@@ -51,7 +51,8 @@ class ArrivalPages {
             RoundList rounds,
             Documents documents,
             People people,
-            Commands commands, PastImports imports) {
+            Commands commands,
+            PastImports imports) {
         this.arrivals = arrivals;
         this.ask = ask;
         this.access = access;
@@ -95,8 +96,18 @@ class ArrivalPages {
         model.addAttribute(
                 "late", arrival.confirmation() == Arrival.Confirmation.OPEN && ask.council(initiative) != null);
         model.addAttribute("attachesStudy", commands.permits(ContinuePhase.class, subject));
-        model.addAttribute("pastImports", access.sight(initiative) == Sight.ADVISER ? List.of() : imports.of(initiative.id()).stream().filter(it -> !it.summary().isEmpty()).toList());
-        model.addAttribute("imports", access.permission(initiative, TeamRole.DIRECTOR).and(initiative.status().work()).isGranted());
+        model.addAttribute(
+                "pastImports",
+                access.sight(initiative) == Sight.ADVISER
+                        ? List.of()
+                        : imports.of(initiative.id()).stream()
+                                .filter(it -> !it.summary().isEmpty())
+                                .toList());
+        model.addAttribute(
+                "imports",
+                access.permission(initiative, TeamRole.DIRECTOR)
+                        .and(initiative.status().work())
+                        .isGranted());
         model.addAttribute("asks", commands.permits(AskToConfirm.class, subject));
         return "creation/arrival";
     }

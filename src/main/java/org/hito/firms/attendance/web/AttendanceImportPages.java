@@ -33,7 +33,8 @@ class AttendanceImportPages {
     private final Encounters encounters;
     private final UploadForm form;
 
-    AttendanceImportPages(AttendanceImporter importer, AttendanceMatcher matcher, Encounters encounters, UploadForm form) {
+    AttendanceImportPages(
+            AttendanceImporter importer, AttendanceMatcher matcher, Encounters encounters, UploadForm form) {
         this.importer = importer;
         this.matcher = matcher;
         this.encounters = encounters;

@@ -73,8 +73,9 @@ class ArrivalSheetPages {
     @ResponseBody
     @Operation(
             summary = "Preview the import of an existing initiative from spreadsheets",
-            description = "Returns data for the form `bring-in-initiative` and any problems. Changes nothing. To import projects,"
- + " indicators, plans and money too, use `/api/workbook-imports`.")
+            description =
+                    "Returns data for the form `bring-in-initiative` and any problems. Changes nothing. To import projects,"
+                            + " indicators, plans and money too, use `/api/workbook-imports`.")
     ReadSheets preview(@RequestParam List<MultipartFile> file, @ParameterObject @ModelAttribute ImportOptions options) {
         return importer.read(imports.read(importer.authorisedFormSchema(), UploadedFile.of(file), options.toAnswers()));
     }

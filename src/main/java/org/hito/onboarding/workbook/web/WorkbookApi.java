@@ -47,14 +47,22 @@ class WorkbookApi {
     @NotACommand(NotACommand.Reason.UPLOAD)
     @Operation(
             summary = "Upload the workbook of an existing initiative, with its projects, indicators, plans and money",
-            description = "Nothing is recorded yet. The response has the errors, or the status and totals after the import.")
+            description =
+                    "Nothing is recorded yet. The response has the errors, or the status and totals after the import.")
     ResponseEntity<WorkbookPreview> upload(
             @RequestParam List<MultipartFile> file,
-            @Parameter(description = "An initiative that was brought in earlier. Without it, the workbook brings in a new one") @RequestParam(required = false) @Nullable String initiative,
+            @Parameter(
+                            description =
+                                    "An initiative that was brought in earlier. Without it, the workbook brings in a new one")
+                    @RequestParam(required = false)
+                    @Nullable
+                    String initiative,
             @ParameterObject @ModelAttribute ImportOptions options) {
         UUID scope = initiative == null ? null : Ids.ofInitiative(initiative);
-        Upload upload = imports.store(importer, scope, UploadedFile.of(file), options.toAnswers(), (stored, task) -> stored);
-        return ResponseEntity.created(URI.create("/api/workbook-imports/" + upload.id())).body(workbooks.preview(upload));
+        Upload upload =
+                imports.store(importer, scope, UploadedFile.of(file), options.toAnswers(), (stored, task) -> stored);
+        return ResponseEntity.created(URI.create("/api/workbook-imports/" + upload.id()))
+                .body(workbooks.preview(upload));
     }
 
     @GetMapping("/{id}")

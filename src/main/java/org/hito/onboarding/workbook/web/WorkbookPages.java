@@ -36,7 +36,12 @@ class WorkbookPages {
     private final Imports imports;
     private final UploadForm uploadForm;
 
-    WorkbookPages(InitiativeImporter importer, WorkbookImports workbooks, PastAccess access, Imports imports, UploadForm uploadForm) {
+    WorkbookPages(
+            InitiativeImporter importer,
+            WorkbookImports workbooks,
+            PastAccess access,
+            Imports imports,
+            UploadForm uploadForm) {
         this.importer = importer;
         this.workbooks = workbooks;
         this.access = access;
@@ -53,8 +58,13 @@ class WorkbookPages {
 
     @PostMapping("/initiatives/{id}/arrival/workbook")
     @NotACommand(value = NotACommand.Reason.UPLOAD, api = "POST /api/workbook-imports")
-    String upload(@PathVariable String id, @RequestParam(required = false) @Nullable List<MultipartFile> file, Model model, HttpServletResponse response) {
-        return uploadForm.submit(importer, Ids.ofInitiative(id), () -> UploadedFile.of(file), model, response, () -> later(id, model));
+    String upload(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable List<MultipartFile> file,
+            Model model,
+            HttpServletResponse response) {
+        return uploadForm.submit(
+                importer, Ids.ofInitiative(id), () -> UploadedFile.of(file), model, response, () -> later(id, model));
     }
 
     @TodayOnly
@@ -71,7 +81,11 @@ class WorkbookPages {
         model.addAttribute("read", preview);
         model.addAttribute("fitsForm", importer.fitsForm(upload));
         model.addAttribute("summary", MappingSummary.of(mapping));
-        model.addAttribute("answers", preview.faults().isEmpty() && upload.scope() == null ? importer.values(mapping, preview.data()) : List.of());
+        model.addAttribute(
+                "answers",
+                preview.faults().isEmpty() && upload.scope() == null
+                        ? importer.values(mapping, preview.data())
+                        : List.of());
         return "creation/arrival-preview";
     }
 

@@ -56,7 +56,8 @@ class YearPages {
             InitiativeFrames frames,
             YearActions actions,
             Initiatives initiatives,
-            Commands commands, ImportedPlans importedPlans) {
+            Commands commands,
+            ImportedPlans importedPlans) {
         this.years = years;
         this.read = read;
         this.indicators = indicators;
@@ -89,7 +90,7 @@ class YearPages {
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("all", all);
         model.addAttribute("year", year);
-model.addAttribute("approver", importedPlans.approver(year).orElse(null));
+        model.addAttribute("approver", importedPlans.approver(year).orElse(null));
         YearView view = read.of(year);
         model.addAttribute("view", view);
         List<ReadIndicator> measured = year.status() == YearStatus.CLOSED ? List.of() : indicators.of(initiative);

@@ -46,7 +46,8 @@ class EnrolmentPages {
             Commands commands,
             RegionChanges regionChanges,
             RegionSetting region,
-            Lists lists, ListEnrolment listEnrolment) {
+            Lists lists,
+            ListEnrolment listEnrolment) {
         this.enrolments = enrolments;
         this.views = views;
         this.access = access;

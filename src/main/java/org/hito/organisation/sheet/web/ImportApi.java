@@ -41,7 +41,12 @@ class ImportApi {
     private final ImportJson json;
     private final ImportDetails details;
 
-    ImportApi(OrganisationImporter importer, ActorImports imports, FileCorrections corrections, ImportJson json, ImportDetails details) {
+    ImportApi(
+            OrganisationImporter importer,
+            ActorImports imports,
+            FileCorrections corrections,
+            ImportJson json,
+            ImportDetails details) {
         this.importer = importer;
         this.imports = imports;
         this.corrections = corrections;

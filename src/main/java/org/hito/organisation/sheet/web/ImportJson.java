@@ -118,7 +118,12 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
     private final ImportEnrolment enrolment;
     private final ImportDetails details;
 
-    ImportJson(MessageSource messages, CommunityCalendar calendar, ActorImports imports, ImportEnrolment enrolment, ImportDetails details) {
+    ImportJson(
+            MessageSource messages,
+            CommunityCalendar calendar,
+            ActorImports imports,
+            ImportEnrolment enrolment,
+            ImportDetails details) {
         this.messages = messages;
         this.calendar = calendar;
         this.imports = imports;
@@ -176,7 +181,8 @@ class ImportJson implements ApiView<ActorImport, ImportJson.Read> {
                         it.verdict().standing(),
                         it.verdict().reasons().stream()
                                 .map(code -> new Reason(
-                                        code, Message.of(Eligibility.messageKey(code)).in(messages)))
+                                        code,
+                                        Message.of(Eligibility.messageKey(code)).in(messages)))
                                 .toList(),
                         it.verdict().settled()))
                 .toList();

@@ -53,7 +53,9 @@ class ImportPages {
             Organisations organisations,
             ImportJson json,
             OrganisationImporter importer,
-            UploadForm form, ImportEnrolment enrolment, ImportDetails details) {
+            UploadForm form,
+            ImportEnrolment enrolment,
+            ImportDetails details) {
         this.imports = imports;
         this.corrections = corrections;
         this.organisations = organisations;
@@ -83,7 +85,12 @@ class ImportPages {
             Model model,
             HttpServletResponse response) {
         return form.submit(
-                importer, scope(initiative), () -> UploadedFile.of(file), model, response, () -> bring(initiative, model));
+                importer,
+                scope(initiative),
+                () -> UploadedFile.of(file),
+                model,
+                response,
+                () -> bring(initiative, model));
     }
 
     /** The former address of the page where columns are assigned. */
@@ -109,7 +116,9 @@ class ImportPages {
         model.addAttribute("initiatives", enrolment.initiatives());
         model.addAttribute("chainLinks", ChainLink.values());
         model.addAttribute("verdicts", json.verdicts(candidates));
-        model.addAttribute("joining", candidates.stream().filter(ImportEnrolment.Candidate::joins).count());
+        model.addAttribute(
+                "joining",
+                candidates.stream().filter(ImportEnrolment.Candidate::joins).count());
         model.addAttribute("details", details.summary(read, candidates));
         model.addAttribute("replacedCodes", details.replacedCodes(read, codesAfter, PageLimit.MAX));
         model.addAttribute("consentText", details.consentText());

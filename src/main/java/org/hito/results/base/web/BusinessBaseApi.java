@@ -55,10 +55,16 @@ class BusinessBaseApi {
             @RequestParam MultipartFile file,
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate asOf,
             @RequestParam(defaultValue = "") String source,
-            @Parameter(description = "The CIIU revision of the file: 3, 4 or 5. The default is that of the heading, or 4")
-                    @RequestParam(required = false) @Nullable Integer ciiuRevision,
+            @Parameter(
+                            description =
+                                    "The CIIU revision of the file: 3, 4 or 5. The default is that of the heading, or 4")
+                    @RequestParam(required = false)
+                    @Nullable
+                    Integer ciiuRevision,
             @Parameter(description = "Answers as key:value, such as status.MA:ACTIVE. Warnings name the keys")
-                    @RequestParam(required = false) @Nullable List<String> answer) {
+                    @RequestParam(required = false)
+                    @Nullable
+                    List<String> answer) {
         return load.execute(
                 access.visible(Ids.ofInitiative(id)),
                 file.getResource(),

@@ -159,14 +159,16 @@ class LinesPages {
     @PostMapping
     String recordAll(@PathVariable String id, @ModelAttribute Confirmation sent, RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
-        return confirm(initiative, sent, flash, (target, text) -> commands.run(RecordLines.class, target, new RecordLines.SentLines(text, null))
+        return confirm(initiative, sent, flash, (target, text) -> commands.run(
+                        RecordLines.class, target, new RecordLines.SentLines(text, null))
                 .recorded());
     }
 
     @PostMapping("/right")
     String recordValid(@PathVariable String id, @ModelAttribute Confirmation sent, RedirectAttributes flash) {
         UUID initiative = Ids.ofInitiative(id);
-        return confirm(initiative, sent, flash, (target, text) -> commands.run(RecordValidLines.class, target, new RecordValidLines.SentText(text, null))
+        return confirm(initiative, sent, flash, (target, text) -> commands.run(
+                        RecordValidLines.class, target, new RecordValidLines.SentText(text, null))
                 .recorded());
     }
 
@@ -183,7 +185,7 @@ class LinesPages {
             return "redirect:" + importer.previewPath(initiative, upload);
         }
         Target target = Target.of(initiative).with(TextImport.FILE_NAME, uploads.fileName(upload));
-Object[] count = {command.applyAsInt(target, text)};
+        Object[] count = {command.applyAsInt(target, text)};
         uploads.delete(upload);
         flash.addFlashAttribute(
                 "notice", messages.getMessage("measurement.import.recorded", count, LocaleContextHolder.getLocale()));
