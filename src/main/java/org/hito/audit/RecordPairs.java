@@ -4,14 +4,17 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.hito.audit.Comparison.Match;
 import org.hito.audit.Comparison.Reading;
 import org.hito.audit.Comparison.Row;
@@ -89,6 +92,9 @@ final class RecordPairs {
     private final Comparison kind;
     private final Map<Key, Pair> pairs = new LinkedHashMap<>();
 
+    /** The keys whose entries may name a record. It is built at the first amendment, because an annulled import has thousands. */
+    private @Nullable Map<String, Set<Key>> naming;
+
     RecordPairs(Comparison kind) {
         this.kind = kind;
     }
@@ -104,7 +110,8 @@ final class RecordPairs {
             amend(stream, seq, amendment.get());
             return;
         }
-        List<Side> told = pair(stream, data).told;
+        Key key = key(stream, data);
+List<Side> told = pairs.computeIfAbsent(key, it -> new Pair()).told;
         Map<String, Value> values = new LinkedHashMap<>();
         if ((kind.match() == Match.LAST || kind.match() == Match.COPY) && !told.isEmpty()) {
             values.putAll(told.remove(0).values);
@@ -121,7 +128,7 @@ final class RecordPairs {
                 values.put(field, value);
             }
         }
-        told.add(new Side(values, seq, null));
+        add(key, told, new Side(values, seq, null));
     }
 
     private void amend(String stream, long seq, Amendment amendment) {
@@ -129,19 +136,43 @@ final class RecordPairs {
             amendByValues(pair(stream, Map.of()).told, seq, amendment);
             return;
         }
-        if (amendment.annuls()) {
-            pairs.values().removeIf(it -> isPartOf(it, amendment));
-        }
-        List<Key> about = pairs.keySet().stream()
-                .filter(it -> it.ids.contains(amendment.record()) && it.stream.equals(stream))
-                .toList();
-        for (Key key : about) {
-            List<Side> told = Objects.requireNonNull(pairs.remove(key)).told;
+        for (Key key : naming(amendment.record())) {
+            Pair pair = pairs.get(key);
+            boolean own = key.ids.contains(amendment.record()) && key.stream.equals(stream);
+            if (pair == null || !(own || (amendment.annuls() && isPartOf(pair, amendment)))) {
+                continue;
+            }
+            pairs.remove(key);
             if (!amendment.annuls()) {
-                Pair pair = pairs.computeIfAbsent(corrected(key, amendment), it -> new Pair());
-                told.forEach(it -> pair.told.add(corrected(it, seq, amendment)));
+                Key next = corrected(key, amendment);
+                List<Side> told = pairs.computeIfAbsent(next, it -> new Pair()).told;
+                pair.told.forEach(it -> add(next, told, corrected(it, seq, amendment)));
             }
         }
+    }
+
+    private List<Key> naming(String record) {
+        Map<String, Set<Key>> index = naming;
+        if (index == null) {
+            Map<String, Set<Key>> built = new HashMap<>();
+            pairs.forEach((key, pair) -> pair.told.forEach(side -> index(built, key, side)));
+            index = built;
+            naming = built;
+        }
+        return List.copyOf(index.getOrDefault(record, Set.of()));
+    }
+
+    private void add(Key key, List<Side> told, Side side) {
+        told.add(side);
+        if (naming != null) {
+            index(naming, key, side);
+        }
+    }
+
+    private void index(Map<String, Set<Key>> index, Key key, Side side) {
+        Stream.concat(key.ids.stream(), kind.amended().types().stream().map(it -> side.value(it.name()).read))
+                .filter(String.class::isInstance)
+                .forEach(it -> index.computeIfAbsent(String.valueOf(it), record -> new LinkedHashSet<>()).add(key));
     }
 
     /** A part that is identified by its own id names its record in a field that is called like the record's type. */
@@ -231,9 +262,13 @@ final class RecordPairs {
     }
 
     private Pair pair(String stream, Map<String, ? extends @Nullable Object> values) {
+        return pairs.computeIfAbsent(key(stream, values), key -> new Pair());
+    }
+
+    private Key key(String stream, Map<String, ? extends @Nullable Object> values) {
         List<@Nullable String> ids = new ArrayList<>();
         kind.ids().forEach(id -> ids.add(plain(values.get(id))));
-        return pairs.computeIfAbsent(new Key(stream, ids), key -> new Pair());
+        return new Key(stream, ids);
     }
 
     private static String place(String field) {
