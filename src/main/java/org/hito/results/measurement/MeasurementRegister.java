@@ -80,13 +80,14 @@ class MeasurementRegister {
                 .afterChange(this::follow);
     }
 
-    /** A measurement may be older than a baseline that was frozen later, so only a new date or indicator is checked. */
+    /** An imported measurement, or one from before the baseline was frozen, may precede the baseline. No other may be moved there. */
     private List<FieldError> check(StoredRow row, Answers answers) {
         List<FieldError> errors = new ArrayList<>(answers.notAhead(DAY, calendar));
         answers.text(INDICATOR)
                 .filter(id -> isMoved(row, id, answers.text(DAY).orElse("")))
                 .map(id -> series(row, indicators.seen(UUID.fromString(id))).baseline())
-                .ifPresent(baseline -> errors.addAll(answers.notBefore(DAY, baseline.on())));
+                .filter(baseline -> !LocalDate.parse(row.text("on_day")).isBefore(baseline.on()))
+.ifPresent(baseline -> errors.addAll(answers.notBefore(DAY, baseline.on())));
         return errors;
     }
 
