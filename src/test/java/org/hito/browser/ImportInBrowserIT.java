@@ -2,11 +2,14 @@ package org.hito.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.time.YearMonth;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.hito.browser.Visitor.Screen;
+import org.hito.onboarding.SixYearCluster;
+import org.hito.platform.CommunityCalendar;
 import org.hito.testing.As;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -77,6 +80,26 @@ class ImportInBrowserIT {
 
             director.press("text=Correct columns or answers");
             assertThat(director.page.isChecked("[value=POINT]")).isTrue();
+        }
+    }
+
+    @Test
+    void bringsInAClusterAndAnnulsItsImportOnAPhone(@Autowired CommunityCalendar calendar) throws IOException {
+        byte[] workbook = new SixYearCluster(calendar.today(), "Tatamá", "Bello").workbook().file().getBytes();
+        try (Visitor director = Visitor.withSession(port, Screen.PHONE, as.session("director"))) {
+            director.open("/initiatives/brought-in/file").choose("#file", "cluster.xlsx", workbook);
+            director.press("form:has(#file) button").mustBeSound();
+            assertThat(director.text()).contains("Money by year", "Money by contributor", "Decisions that the council will confirm");
+
+            director.press(CONTINUE).mustBeSound();
+            assertThat(director.text()).contains("no further money is released");
+            director.press("text=Import or annul a workbook").mustBeSound();
+            director.press("text=cluster.xlsx").mustBeSound();
+            director.press(".record-actions a");
+            director.page.fill("#grounds", "The wrong workbook");
+            director.press(CONTINUE).mustBeSound();
+
+            assertThat(director.text()).contains("The wrong workbook").doesNotContain("Records that stay");
         }
     }
 

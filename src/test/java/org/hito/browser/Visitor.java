@@ -184,7 +184,11 @@ class Visitor implements AutoCloseable {
 
     /** Chooses a file of that name, which the page keeps at once. */
     void choose(String field, String name, String text) {
-        FilePayload file = new FilePayload(name, "text/plain", text.getBytes(StandardCharsets.UTF_8));
+        choose(field, name, text.getBytes(StandardCharsets.UTF_8));
+}
+
+void choose(String field, String name, byte[] content) {
+FilePayload file = new FilePayload(name, "text/plain", content);
         traffic.perform(() -> page.locator(field).setInputFiles(file));
     }
 

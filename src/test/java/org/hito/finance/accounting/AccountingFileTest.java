@@ -146,7 +146,7 @@ class AccountingFileTest {
         Mapping mapping = Mapping.of(
                 new AccountingSchema(TEXTS, SOURCES), List.of(new SheetReader().paste(text)), new Answers(answers));
         mapping.requireValid(TEXTS);
-        return new AccountingFile(mapping, "Importado");
+        return new AccountingFile(mapping.sheet(), (AccountingSchema) mapping.schema(), TEXTS);
     }
 
     private static Sources.Pledge pledge(

@@ -291,7 +291,7 @@ class IndicatorWebTest {
         String refused = api(422, lines.apply(good + "Otro\t31/02/2026\tmucho\n"), director);
         assertThat(refused).contains("lines[2].indicator", "lines[2].day", "lines[2].value");
         api(422, lines.apply(" "), director);
-        assertThat(api(200, lines.apply(good), director)).isEqualTo("{\"recorded\":1}");
+        assertThat(api(200, lines.apply(good), director)).startsWith("{\"recorded\":1,\"import\":");
 
         String list = api(200, get("/api" + results.replace("results", "indicators")), director);
         assertThat(JsonPath.<Double>read(list, "$.items[0].last.value")).isEqualTo(1250.5);
