@@ -68,8 +68,17 @@ public class OrganisationActivities implements RecordDeclaration {
                 .known(ids)
                 .forEach(it ->
                         found.put(it.id(), new OrganisationActivity(it.id(), it.name(), CiiuRevision.FOURTH, "", "")));
-        jdbc.sql("SELECT it.id AS organisation, it.name, codes.* FROM " + WITH_CODES + "WHERE it.id = ANY (?)")
-                .param(ids.toArray(UUID[]::new))
+        // Each row is found by its key, also while the statistics do not yet know the rows of a running import.
+        jdbc.sql(
+                        """
+                        SELECT o.organisation, o.name, codes.* FROM (
+                          SELECT id AS organisation, name, id FROM organisation WHERE id = ANY (:ids)
+                          UNION ALL SELECT it.id, it.name, merged.id FROM organisation merged
+                          JOIN organisation it ON it.id = merged.merged_into WHERE merged.merged_into = ANY (:ids)) o
+                        CROSS JOIN LATERAL (SELECT * FROM organisation_activity WHERE id = o.id OFFSET 0) codes
+                        ORDER BY o.id = o.organisation, o.id DESC
+                        """)
+                .param("ids", ids.toArray(UUID[]::new))
                 .query(Rows.of(OrganisationActivity.class))
                 .list()
                 .forEach(it -> found.put(it.organisation(), it));

@@ -1,12 +1,9 @@
 package org.hito.organisation.register;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -21,19 +18,44 @@ final class NearNames {
     /** So many names are held against one, those first that share what fewest do. */
     private static final int MOST_COMPARED = 60;
 
+    private static final int PLACE_BITS = 24;
+    private static final long PLACE = (1L << PLACE_BITS) - 1;
+
     private final List<String> names;
     private final long[][] parts;
-    private final Map<String, List<Integer>> places = new HashMap<>();
+
+    /** Sorted. Each entry holds the hash of a mark and the place of a name, which takes a twentieth of the memory of a map. */
+    private final long[] index;
 
     /** @param names normalised */
     NearNames(Collection<String> names) {
         this.names = List.copyOf(names);
         this.parts = new long[this.names.size()][];
-        for (int i = 0; i < this.names.size(); i++) {
-            for (String mark : marks(this.names.get(i))) {
-                places.computeIfAbsent(mark, it -> new ArrayList<>(2)).add(i);
-            }
+        this.index = IntStream.range(0, this.names.size())
+                .boxed()
+                .flatMapToLong(place -> marks(this.names.get(place)).stream().mapToLong(it -> hash(it) | place))
+                .sorted()
+                .toArray();
+    }
+
+    /** The bits of the place are zero. */
+    private static long hash(String mark) {
+        long hash = 0;
+        for (int i = 0; i < mark.length(); i++) {
+            hash = (hash + mark.charAt(i)) * 0x9E3779B97F4A7C15L;
         }
+        return hash & ~PLACE;
+    }
+
+    /** The names that have the mark, up to one more than are compared. */
+    private List<Integer> places(String mark) {
+        long hash = hash(mark);
+        int found = Arrays.binarySearch(index, hash);
+        return Arrays.stream(index, found < 0 ? -found - 1 : found, index.length)
+                .takeWhile(it -> (it & ~PLACE) == hash)
+                .limit(MOST_COMPARED + 1)
+                .mapToObj(it -> (int) (it & PLACE))
+                .toList();
     }
 
     /**
@@ -60,7 +82,7 @@ final class NearNames {
 
     private Set<Integer> candidates(String name) {
         List<List<Integer>> shared = marks(name).stream()
-                .map(it -> places.getOrDefault(it, List.of()))
+                .map(this::places)
                 .filter(it -> !it.isEmpty() && it.size() <= MOST_COMPARED)
                 .sorted((one, other) -> Integer.compare(one.size(), other.size()))
                 .toList();
