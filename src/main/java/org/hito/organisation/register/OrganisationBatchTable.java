@@ -17,6 +17,13 @@ import org.springframework.stereotype.Component;
 @Component
 class OrganisationBatchTable {
 
+    /** Only the B-tree answers a range. For a list of equal names, the planner may choose the far slower trigram index. */
+    private static final String NAMED =
+            """
+            (SELECT DISTINCT unnest(CAST(:keys AS text[])) AS key) asked CROSS JOIN LATERAL (
+              SELECT * FROM organisation WHERE name_key BETWEEN asked.key AND asked.key OFFSET 0) o
+            """;
+
     private final JdbcClient jdbc;
 
     OrganisationBatchTable(JdbcClient jdbc) {
@@ -33,13 +40,13 @@ class OrganisationBatchTable {
     }
 
     Map<String, String> byNames(Collection<String> normalised) {
-        return pairs("SELECT name_key, name FROM organisation WHERE name_key = ANY (:keys)", normalised);
+        return pairs("SELECT name_key, name FROM " + NAMED, normalised);
     }
 
     List<Organisation> named(Collection<String> normalised, boolean includeMerged) {
-        return jdbc.sql("SELECT * FROM organisation WHERE name_key = ANY (?) AND (? OR merged_into IS NULL)")
-                .param(normalised.toArray(String[]::new))
-                .param(includeMerged)
+        return jdbc.sql("SELECT o.* FROM " + NAMED + "WHERE :merged OR merged_into IS NULL")
+                .param("keys", normalised.toArray(String[]::new))
+                .param("merged", includeMerged)
                 .query(OrganisationTable::row)
                 .list();
     }
