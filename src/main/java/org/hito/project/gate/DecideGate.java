@@ -9,6 +9,7 @@ import java.util.UUID;
 import org.hito.audit.Trail;
 import org.hito.council.condition.OvertakeConditions;
 import org.hito.initiative.TeamRole;
+import org.hito.platform.Permission;
 import org.hito.project.assessment.Assessment;
 import org.hito.project.assessment.Assessments;
 import org.hito.project.assessment.GateDecision;
@@ -99,11 +100,11 @@ public class DecideGate {
             Gate gate = project.gate();
             GateRule rule = rule(project, verdict.person());
             boolean freed = approved && project.approvedAgain();
-            Turn turn = project.decide(verdict.outcome(), verdict.until(), mustMet(project), now);
             // A council's approval is a vote of its own, and a ballot must not fail.
-            if (verdict.person() != null && turn.released().signum() > 0) {
-                conditions.forEach(it -> it.toRelease(project.initiative()).require());
+            if (verdict.person() != null && verdict.outcome() == GateOutcome.GO) {
+                toRelease(project).require();
             }
+            Turn turn = project.decide(verdict.outcome(), verdict.until(), mustMet(project), now);
             if (gate == Gate.G2 && verdict.outcome() == GateOutcome.GO) {
                 results.freeze(project);
             }
@@ -142,6 +143,11 @@ public class DecideGate {
             tell(project, gate, verdict, rule);
             return turn;
         });
+    }
+
+    /** Whether the money that going on would release may be released now. */
+    public Permission toRelease(Project project) {
+        return project.nextRelease().signum() == 0 ? Permission.granted() : conditions.stream().map(it -> it.toRelease(project.initiative())).reduce(Permission.granted(), Permission::and);
     }
 
     /** Whoever directs did not see it happen where gates are by two; what a council decides stands on the start page. */

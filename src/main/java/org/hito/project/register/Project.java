@@ -237,6 +237,11 @@ public class Project {
         return new Turn(cycle ? Turn.CYCLE : GateOutcome.GO.name(), released);
     }
 
+    /** What a decision to go on would release now. */
+    public BigDecimal nextRelease() {
+        return gate() == Gate.G4 ? BigDecimal.ZERO : budget().next(course.pays(needsAnotherCycle())).map(BudgetPart::amount).orElse(BigDecimal.ZERO);
+    }
+
     private boolean needsAnotherCycle() {
         return gate() == Gate.G3 && deliverables.stream().anyMatch(Deliverable::open);
     }

@@ -3,6 +3,7 @@ package org.hito.project.gate.process;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.hito.form.FieldError;
 import org.hito.form.FormField;
 import org.hito.form.FormOption;
@@ -57,7 +58,7 @@ class GateDesk {
     }
 
     FormPrefill prefill(TaskFacts task) {
-        String words = findings.of(ProjectKey.of(task));
+        String words = heldBack(task).map(it -> it + "\n\n").orElse("") + findings.of(ProjectKey.of(task));
         return FormPrefill.of(
                 json.createObjectNode().put("findings", words.substring(0, Math.min(words.length(), LONGEST))));
     }
@@ -80,7 +81,17 @@ class GateDesk {
         return messages.getMessage(key, arguments, LocaleContextHolder.getLocale());
     }
 
-    List<FieldError> past(Answers answers) {
+    /** Why no money may be released now. */
+    private Optional<String> heldBack(TaskFacts task) {
+        return decideGate.toRelease(projects.get(ProjectKey.of(task))).denial().map(it -> text(it.messageKey(), it.args()));
+    }
+
+    List<FieldError> check(TaskFacts task, Answers answers) {
+        boolean goesOn = answers.text("decision").filter(GateOutcome.GO.name()::equals).isPresent();
+        return goesOn && heldBack(task).isPresent() ? List.of(FieldError.byRule("decision", "money-held-back")) : past(answers);
+    }
+
+    private List<FieldError> past(Answers answers) {
         return answers.day("until").filter(calendar::past).stream()
                 .map(it -> FieldError.notBefore("until", calendar.today()))
                 .toList();

@@ -38,7 +38,7 @@ abstract class GateHandler<F extends GateForm> implements FormHandler<F> {
 
     @Override
     public List<FieldError> between(TaskFacts task, Answers answers) {
-        return desk.past(answers);
+        return desk.check(task, answers);
     }
 
     @Override
