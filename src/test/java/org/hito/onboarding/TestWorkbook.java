@@ -22,7 +22,10 @@ import tools.jackson.databind.json.JsonMapper;
 /** Builds an XLSX workbook, whose numbers and dates are stored as Excel stores them, and uploads it. */
 public final class TestWorkbook {
 
-    private final Map<String, List<List<Object>>> sheets = new LinkedHashMap<>();
+    /** A number with an Excel format. */
+public record Formatted(Number number, String format) {}
+
+private final Map<String, List<List<Object>>> sheets = new LinkedHashMap<>();
 
     /** @param headings separated by semicolons */
     public TestWorkbook sheet(String name, String headings) {
@@ -82,7 +85,10 @@ public final class TestWorkbook {
                 Object cell = rows.get(row).get(column);
                 if (cell instanceof Number number) {
                     sheet.value(row, column, number);
-                } else if (cell instanceof LocalDate day) {
+                } else if (cell instanceof Formatted shown) {
+sheet.value(row, column, shown.number());
+sheet.style(row, column).format(shown.format()).set();
+} else if (cell instanceof LocalDate day) {
                     sheet.value(row, column, day);
                     sheet.style(row, column).format("dd/mm/yyyy").set();
                 } else if (!cell.equals("")) {

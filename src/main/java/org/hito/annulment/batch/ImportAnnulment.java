@@ -104,7 +104,9 @@ public class ImportAnnulment implements Annullable<ImportBatch> {
 
     @Override
     public Optional<String> warning(ImportBatch batch) {
-        return approval(batch).map(it -> "import.needs-council");
+        return approval(batch).map(it -> "import.needs-council").or(() -> batches.counts(batch.id()).stream()
+                .flatMap(it -> reversal(it.type()).flatMap(ImportReversal::warning).stream())
+                .findFirst());
     }
 
     @Override

@@ -26,6 +26,11 @@ public interface ImportReversal {
      */
     Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds);
 
+    /** The message key of a warning that the user reads before annulling an import with such items. */
+    default Optional<String> warning() {
+        return Optional.empty();
+    }
+
     /** Names a record that stayed, if the current user may see it. A type with an {@link Annullable} need not. */
     default Optional<Link> link(UUID record) {
         return Optional.empty();

@@ -26,6 +26,7 @@ import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.NumberColumn;
 import org.hito.spreadsheet.value.Reading;
 import org.hito.spreadsheet.value.ValueError;
+import org.hito.spreadsheet.value.VoidMark;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
@@ -96,7 +97,7 @@ final class AccountingFile {
         return problems;
     }
 
-    /** Names the totals, balances and group headings that the common reader took for data. */
+    /** Names the void rows, and the totals, balances and group headings that the common reader took for data. */
     List<Remark> remarks() {
         return leftOut.isEmpty()
                 ? List.of()
@@ -105,7 +106,10 @@ final class AccountingFile {
     }
 
     private boolean isEntry(Sheet.Line line) {
-        Stream<String> texts = line.cells().stream().map(PlainName::of);
+        if (VoidMark.isIn(line)) {
+return false;
+}
+Stream<String> texts = line.cells().stream().map(PlainName::of);
         if (date(line).value() != null) {
             // "Saldo final" can also be the concept of a last payment, whose row then has a type.
             return schema.side(text(line, AccountingField.TYPE)) != null || texts.noneMatch(BALANCE.asMatchPredicate());

@@ -139,4 +139,9 @@ final class AccountingSchema implements ImportSchema {
                         .toList(),
                 sheet.answers());
     }
+
+    @Override
+    public boolean holdsAmounts(ImportTarget movements, String field) {
+        return true;
+    }
 }

@@ -95,7 +95,7 @@ class MoneyRecorder {
     private static ObjectNode read(
             PastRow row, Vocabulary<UUID> projects, Vocabulary<String> currencies, PastWorkbook workbook) {
         String currency =
-                named(row, "currency", currencies, "past.problem.currency").orElse(Spendings.CURRENCY);
+                named(row, "currency", currencies, "past.problem.currency").or(() -> row.currencyOf("amount")).orElse(Spendings.CURRENCY);
         ObjectNode form = JsonNodeFactory.instance
                 .objectNode()
                 .put("contributor", row.text("contributor"))

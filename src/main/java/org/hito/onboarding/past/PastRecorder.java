@@ -7,6 +7,7 @@ import org.hito.initiative.Initiative;
 import org.hito.project.register.Project;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.upload.ImportProgress;
+import org.hito.spreadsheet.value.VoidMark;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
@@ -62,6 +63,9 @@ public class PastRecorder {
                 .toList();
         progress.expect(
                 sheets.stream().mapToInt(it -> it.sheet().lines().size()).sum());
+        for (MappedSheet sheet : sheets) {
+            sheet.sheet().lines().stream().filter(it -> !schema.isLedger(sheet) && VoidMark.isIn(it)).forEach(it -> findings.note("VOID_ROW", sheet.sheet().name(), "", it.number()));
+        }
         PastWorkbook workbook = new PastWorkbook(initiative, arrivedOn, sheets, findings, progress, services);
         List<Project> added = projects.record(workbook);
         indicators.record(workbook);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.hito.form.typed.DateRange;
+import org.hito.form.typed.TypedQuantity;
 import org.hito.platform.InvalidData;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
@@ -71,6 +72,9 @@ final class PastRow {
         if (cell.copy()) {
             return fault(key, Message.of("past.problem.merged"));
         }
+        if (cell.text().contains("%") && TypedQuantity.hasOtherSymbol(cell.text(), unit)) {
+            return fault(key, Message.of("past.problem.percentage", cell.text(), unit));
+        }
         Reading<BigDecimal> reading = sheet.numbers(key).read(cell, unit);
         if (reading.rounded()) {
             note("ROUNDED", key);
@@ -82,13 +86,13 @@ final class PastRow {
     }
 
     Optional<BigDecimal> amount(String key, String currency) {
-        if (cell(key).text().contains("%")) {
-            return fault(
-                    key,
-                    Message.of("creation.arrival.sheet.percentage", cell(key).text()));
-        }
         return number(key, currency)
                 .flatMap(it -> it.signum() < 0 ? fault(key, Message.of("past.problem.negative")) : Optional.of(it));
+    }
+
+    /** The currency that an amount's own text, format or heading names. */
+    Optional<String> currencyOf(String key) {
+        return Optional.ofNullable(sheet.numbers(key).currency(cell(key))).map(Enum::name);
     }
 
     /** A bare 0.5 or 1 could be a fraction or a percentage, so it is an error. */

@@ -119,4 +119,9 @@ public final class PastSchema implements ImportSchema {
     public List<Message> problems(MappedSheet sheet) {
         return isLedger(sheet) ? ledger.problems(sheet) : List.of();
     }
+
+    @Override
+    public boolean holdsAmounts(ImportTarget target, String field) {
+        return !field.equals("progress");
+    }
 }

@@ -21,6 +21,7 @@ import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Remark;
 import org.hito.spreadsheet.mapping.Vocabulary;
 import org.hito.spreadsheet.upload.ImportProgress;
+import org.hito.spreadsheet.value.VoidMark;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -92,7 +93,7 @@ public final class PastWorkbook {
             if (sheet.sheet().lines().size() > MAX_ROWS) {
                 throw new TooLarge("problem.past-rows", sheet.sheet().name(), MAX_ROWS);
             }
-            sheet.sheet().lines().forEach(it -> rows.add(new PastRow(kind, sheet, it, this)));
+            sheet.sheet().lines().stream().filter(it -> !VoidMark.isIn(it)).forEach(it -> rows.add(new PastRow(kind, sheet, it, this)));
         }
         return rows;
     }

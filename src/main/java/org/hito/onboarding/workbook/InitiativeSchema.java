@@ -163,4 +163,9 @@ final class InitiativeSchema implements ImportSchema {
     private boolean holdsQuestions(ImportTarget target) {
         return target.key().equals(questionLayout.target().key());
     }
+
+    @Override
+    public boolean holdsAmounts(ImportTarget target, String field) {
+        return field.equals("amount");
+    }
 }

@@ -40,13 +40,13 @@ class NewRecords {
                 .map(RegisteredActor::organisation)
                 .filter(it -> !before.contains(it))
                 .distinct()
-                .map(it -> ImportItem.created("organisation", it))
+                .map(it -> ImportItem.created(NewOrganisationReversal.TYPE, it))
                 .toList();
     }
 
     /** The initiative, with the pledges and receipts that its form recorded. */
     List<ImportItem> ofNewInitiative(UUID initiative) {
-        List<ImportItem> items = new ArrayList<>(List.of(ImportItem.created("initiative", initiative)));
+        List<ImportItem> items = new ArrayList<>(List.of(ImportItem.created(InitiativeReversal.TYPE, initiative)));
         List<Contribution> pledges = contributions.of(initiative);
         pledges.forEach(it -> items.add(ImportItem.created(Contribution.TYPE, it.id())));
         pledges.stream()

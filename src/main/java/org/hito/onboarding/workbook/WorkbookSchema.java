@@ -105,4 +105,9 @@ final class WorkbookSchema implements ImportSchema {
     private ImportSchema owner(ImportTarget target) {
         return form.targets().contains(target) ? form : past;
     }
+
+    @Override
+    public boolean holdsAmounts(ImportTarget target, String field) {
+        return owner(target).holdsAmounts(target, field);
+    }
 }

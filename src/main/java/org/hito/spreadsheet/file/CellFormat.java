@@ -11,14 +11,17 @@ import java.util.stream.Stream;
 import org.apache.poi.ss.usermodel.BuiltinFormats;
 import org.apache.poi.ss.usermodel.DateUtil;
 import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.table.NamedCurrency;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a number format says about the meaning of a number. The decimals that it shows do not matter.
  *
  * @param digits the length to which whole numbers are padded with zeros
  * @param scaled whether trailing commas show the number in thousands or millions
+ * @param currency that the format names, or null
  */
-record CellFormat(Kind kind, int digits, boolean scaled) {
+record CellFormat(Kind kind, int digits, boolean scaled, @Nullable NamedCurrency currency) {
 
     static final CellFormat GENERAL = new CellFormat(Kind.NUMBER);
     static final int LONGEST_NUMBER = 100;
@@ -46,7 +49,7 @@ record CellFormat(Kind kind, int digits, boolean scaled) {
     }
 
     CellFormat(Kind kind) {
-        this(kind, 0, false);
+        this(kind, 0, false, null);
     }
 
     /** @param custom the formats that the workbook defines, by id */
@@ -68,7 +71,7 @@ record CellFormat(Kind kind, int digits, boolean scaled) {
         return new CellFormat(
                 kind(symbols, lower.replace("_%", "").contains("%")),
                 symbols.matches("0+") ? symbols.length() : 0,
-                symbols.matches(".*[0#?],+(?![0#?,]).*"));
+                symbols.matches(".*[0#?],+(?![0#?,]).*"), NamedCurrency.in(lower.replaceAll("[\\\\\"]|_.", "").replaceAll("[#0]", " ")));
     }
 
     private static Kind kind(String symbols, boolean percentSign) {
@@ -99,8 +102,7 @@ record CellFormat(Kind kind, int digits, boolean scaled) {
         BigDecimal rounded = stored.round(EXCEL_PRECISION);
         BigDecimal number = rounded.scale() > 2 ? rounded : stored;
         return switch (kind) {
-            case NUMBER ->
-                new Cell(padded(Cell.of(number).text()), from1904 ? Cell.Type.NUMBER_1904 : Cell.Type.NUMBER, false);
+            case NUMBER -> currency != null ? Cell.ofAmount(number, currency) : new Cell(padded(Cell.of(number).text()), from1904 ? Cell.Type.NUMBER_1904 : Cell.Type.NUMBER, false);
             case PERCENT -> Cell.ofPercent(number.movePointRight(2));
             case PERCENT_SIGN -> Cell.ofPercent(number);
             case DATE, MONTH, YEAR, TIME -> moment(number.doubleValue(), from1904);

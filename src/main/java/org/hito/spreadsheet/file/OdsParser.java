@@ -10,6 +10,7 @@ import javax.xml.stream.XMLStreamException;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.hito.platform.file.OfficePackage;
 import org.hito.spreadsheet.table.CellError;
+import org.hito.spreadsheet.table.NamedCurrency;
 
 /** Reads an OpenDocument spreadsheet. Each cell has both its value and its displayed text, which reveals its format. */
 final class OdsParser {
@@ -117,7 +118,7 @@ final class OdsParser {
         return cell.shown.contains("%")
                 ? new CellFormat(CellFormat.Kind.PERCENT_SIGN)
                 : new CellFormat(
-                        CellFormat.Kind.NUMBER, PADDED.matcher(cell.shown).matches() ? cell.shown.length() : 0, false);
+                        CellFormat.Kind.NUMBER, PADDED.matcher(cell.shown).matches() ? cell.shown.length() : 0, false, NamedCurrency.in(cell.shown.replaceAll("\\d", " ")));
     }
 
     private static CellFormat dateFormat(Content cell) {

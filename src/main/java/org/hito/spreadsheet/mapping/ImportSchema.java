@@ -66,6 +66,14 @@ public interface ImportSchema {
         return List.of();
     }
 
+    /**
+     * Whether the numbers of a field are amounts to which a currency in its heading, or a scale in its heading or a title, applies.
+     * Hito then asks about the scale.
+     */
+    default boolean holdsAmounts(ImportTarget target, String field) {
+        return false;
+    }
+
     /** The keys of the questions whose answers also apply to the user's next file with the same headings. */
     default Set<String> rememberedQuestions() {
         return Set.of();

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -15,11 +16,13 @@ import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.PeriodKind;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.LeftOut;
+import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.Convention;
 import org.hito.spreadsheet.value.DateColumn;
 import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.NumberColumn;
+import org.hito.spreadsheet.value.StatedScale;
 import org.hito.spreadsheet.value.SwappedDates;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -28,12 +31,15 @@ import org.springframework.context.i18n.LocaleContextHolder;
 public final class MappedSheet {
 
     private static final String COLUMN = "column";
+    private static final String SCALE = "scale";
+    private static final String AS_WRITTEN = "AS_WRITTEN";
 
     /** The cells from which a notation is decided. No importer accepts more values for one field. */
     private static final int MAX_SAMPLE = 2 * Sheet.MAX_LINES;
 
     private final Sheet sheet;
     private final ImportTarget target;
+    private final ImportSchema schema;
     private final Answers answers;
     private final String keyPrefix;
     private final List<ColumnQuestion> columnQuestions;
@@ -46,6 +52,7 @@ public final class MappedSheet {
     MappedSheet(Sheet sheet, ImportTarget target, ImportSchema schema, Answers answers, String keyPrefix) {
         this.sheet = sheet;
         this.target = target;
+this.schema = schema;
         this.answers = answers;
         this.keyPrefix = keyPrefix;
         List<@Nullable String> proposal = schema.proposeColumns(target, sheet, answers);
@@ -122,7 +129,29 @@ public final class MappedSheet {
     public NumberColumn numbers(String field) {
         return numbers.computeIfAbsent(
                 field,
-                it -> NumberColumn.of(cells(columns(it)), answer(Answers.DECIMAL, columns(it), DecimalSign.class)));
+                it -> {
+            NumberColumn column = NumberColumn.of(cells(columns(it)), answer(Answers.DECIMAL, columns(it), DecimalSign.class));
+            int zeros = statedScale(it).filter(scale -> scale.name().equals(answers.get(key(SCALE, columns(it).get(0))))).map(StatedScale::zeros).orElse(0);
+            return schema.holdsAmounts(target, it) ? column.stated(zeros, NamedCurrency.in(heading(it))) : column;
+        });
+    }
+
+    /** What the heading of a column of amounts, or else a title or a footnote, says about their scale. */
+    private Optional<StatedScale> statedScale(String field) {
+        if (!schema.holdsAmounts(target, field) || cells(columns(field)).isEmpty()) {
+            return Optional.empty();
+        }
+        Stream<String> notes = sheet.left().stream().filter(it -> it.kind() == LeftOut.Kind.TITLE || it.kind() == LeftOut.Kind.FOOTNOTE).map(LeftOut::words);
+        return Stream.concat(Stream.of(heading(field)), notes).flatMap(it -> StatedScale.in(it).stream()).findFirst();
+    }
+
+    private Question scaleQuestion(String field, StatedScale scale) {
+        List<Integer> columns = columns(field);
+        String example = cells(columns).get(0).text();
+        String key = key(SCALE, columns.get(0));
+        return new Question(key, Message.of("import.question", span(columns), example),
+                List.of(new Question.Option(scale.name(), Message.of("StatedScale." + scale, example)), new Question.Option(AS_WRITTEN, Message.of("StatedScale.AS_WRITTEN", example))),
+                answers.get(key), Remark.of("SCALE_ASSUMED", Message.of("import.warning.SCALE_ASSUMED", span(columns), example)).inColumns(columns));
     }
 
     /** The reader for the dates of a field. */
@@ -224,12 +253,7 @@ public final class MappedSheet {
                 .filter(it -> has(it.key()))
                 .flatMap(it -> switch (it.type()) {
                     case TEXT -> Stream.empty();
-                    case NUMBER ->
-                        question(
-                                Answers.DECIMAL,
-                                "DECIMAL_ASSUMED",
-                                columns(it.key()),
-                                numbers(it.key()).decimal());
+                    case NUMBER -> Stream.concat(question(Answers.DECIMAL, "DECIMAL_ASSUMED", columns(it.key()), numbers(it.key()).decimal()), statedScale(it.key()).map(scale -> scaleQuestion(it.key(), scale)).stream());
                     case DATE -> dateQuestions(dateColumns(it.key()), dates(it.key())).stream();
                 })
                 .distinct();

@@ -21,6 +21,10 @@ public record Cell(String text, Type type, boolean copy) {
         NUMBER,
         /** A number in a workbook that counts days from 1904. That matters if it is a date that has lost its format. */
         NUMBER_1904,
+        /** A number whose format names pesos. The same follows for dollars and euros. */
+        COP,
+        USD,
+        EUR,
         /** {@code 12.5%} */
         PERCENT,
         /** {@code 2026-09-30} */
@@ -45,6 +49,10 @@ public record Cell(String text, Type type, boolean copy) {
         return new Cell(month.toString(), Type.MONTH, false);
     }
 
+    public static Cell ofAmount(BigDecimal amount, NamedCurrency currency) {
+        return new Cell(of(amount).text, Type.valueOf(currency.name()), false);
+    }
+
     /** @param shown 12.5 for 12.5 % */
     public static Cell ofPercent(BigDecimal shown) {
         return new Cell(of(shown).text + "%", Type.PERCENT, false);
@@ -52,7 +60,7 @@ public record Cell(String text, Type type, boolean copy) {
 
     /** The unrounded number, if the workbook stores one. For a cell shown as 12.5 % it is 12.5. */
     public @Nullable BigDecimal number() {
-        return type == Type.NUMBER || type == Type.NUMBER_1904 || percent()
+        return type == Type.NUMBER || type == Type.NUMBER_1904 || currency() != null || percent()
                 ? new BigDecimal(text.replace("%", ""))
                 : null;
     }
@@ -64,6 +72,11 @@ public record Cell(String text, Type type, boolean copy) {
             case MONTH -> YearMonth.parse(text).atEndOfMonth();
             default -> null;
         };
+    }
+
+    /** The currency that the format of a number names, or null. */
+    public @Nullable NamedCurrency currency() {
+        return type == Type.COP || type == Type.USD || type == Type.EUR ? NamedCurrency.valueOf(type.name()) : null;
     }
 
     public boolean percent() {

@@ -10,6 +10,7 @@ import org.hito.form.typed.DecimalSign;
 import org.hito.form.typed.Marks;
 import org.hito.form.typed.TypedNumber;
 import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.table.NamedCurrency;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the numbers of a column with one decimal sign. A cell that contradicts that sign is an error. */
@@ -25,7 +26,15 @@ public final class NumberColumn {
     /** Without an answer or any cell that shows a decimal sign, both signs separate thousands. */
     private final boolean onlyThousands;
 
-    private NumberColumn(Convention<DecimalSign> decimal, boolean onlyThousands) {
+    /** The power of ten by which a bare number is multiplied. */
+    private final int zeros;
+
+    /** That of a cell which names none, or null. */
+    private final @Nullable NamedCurrency currency;
+
+    private NumberColumn(Convention<DecimalSign> decimal, boolean onlyThousands, int zeros, @Nullable NamedCurrency currency) {
+        this.zeros = zeros;
+        this.currency = currency;
         this.onlyThousands = onlyThousands;
         this.decimal = decimal;
     }
@@ -53,7 +62,18 @@ public final class NumberColumn {
         return new NumberColumn(
                 decimal,
                 decimal.assumed()
-                        && numbers(texts).noneMatch(it -> it.readings().count() == 1));
+                        && numbers(texts).noneMatch(it -> it.readings().count() == 1), 0, null);
+    }
+
+    /** The same reader for a column whose heading or title says how its numbers are meant. */
+    public NumberColumn stated(int powerOfTen, @Nullable NamedCurrency named) {
+        return new NumberColumn(decimal, onlyThousands, powerOfTen, named);
+    }
+
+    /** The currency that the cell's text, its format or its heading names, or null. */
+    public @Nullable NamedCurrency currency(Cell cell) {
+        NamedCurrency own = cell.type() == Cell.Type.TEXT ? NamedCurrency.in(cell.text().replaceAll("\\d", " ")) : cell.currency();
+        return own == null ? currency : own;
     }
 
     private static Stream<NumberText> numbers(List<String> texts) {
@@ -79,12 +99,27 @@ public final class NumberColumn {
      * @param unit the unit or currency of the result; empty if it is unknown
      */
     public Reading<BigDecimal> read(Cell cell, String unit) {
-        Reading<BigDecimal> exact = exact(cell, unit);
+        Reading<BigDecimal> exact = inUnit(cell, unit);
         BigDecimal value = exact.value();
         return value == null || value.scale() <= DECIMALS
                 ? exact
                 : new Reading<>(
                         TypedNumber.plain(value.setScale(DECIMALS, RoundingMode.HALF_UP)), null, true, exact.marked());
+    }
+
+    private Reading<BigDecimal> inUnit(Cell cell, String unit) {
+        Reading<BigDecimal> reading = exact(cell, unit);
+        BigDecimal value = reading.value();
+        if (value == null) {
+            return reading;
+        }
+        NamedCurrency given = currency(cell);
+        NamedCurrency expected = NamedCurrency.in(unit);
+        if (given != null && expected != null && given != expected) {
+            return Reading.unread(cell, ValueError.OTHER_CURRENCY);
+        }
+        boolean hasOwnScale = cell.percent() || StatedScale.in(cell.text()).isPresent();
+        return zeros == 0 || hasOwnScale ? reading : Reading.of(TypedNumber.plain(value.scaleByPowerOfTen(zeros)), reading.marked());
     }
 
     private Reading<BigDecimal> exact(Cell cell, String unit) {

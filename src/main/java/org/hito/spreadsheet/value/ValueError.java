@@ -6,6 +6,7 @@ public enum ValueError {
     NOT_A_NUMBER,
     OTHER_DECIMAL_SIGN,
     OTHER_UNIT,
+    OTHER_CURRENCY,
     NOT_A_DATE,
     MISSING_YEAR,
     INCOMPLETE_PERIOD,

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import java.util.List;
 import org.hito.spreadsheet.table.Cell;
+import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.value.DateColumn;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,5 +56,14 @@ class CellFormatTest {
                         .last())
                 .isEqualTo("2026-09-30");
         assertThat(cell.number()).isEqualByComparingTo(stored);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"[$USD] #,##0|USD", "\"US$\" #,##0.00|USD", "#,##0\\ [$€-C0A]|EUR", "[$COP]\\ #,##0|COP", "0\"USD\"|USD", "[$$-240A] #,##0|", "\"$\"#,##0|"})
+    void aFormatCanNameACurrency(String code, NamedCurrency expected) {
+        Cell cell = CellFormat.of(code).cell(BigDecimal.TEN, false);
+
+        assertThat(cell.currency()).isEqualTo(expected);
+        assertThat(cell.number()).isEqualByComparingTo(BigDecimal.TEN);
     }
 }

@@ -1,0 +1,50 @@
+package org.hito.onboarding.workbook;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.annulment.batch.ImportItem;
+import org.hito.annulment.batch.ImportReversal;
+import org.hito.annulment.batch.KeptReason;
+import org.hito.annulment.batch.UnchangedRecords;
+import org.hito.operation.year.Years;
+import org.hito.project.register.Projects;
+import org.hito.results.indicator.Indicators;
+import org.springframework.stereotype.Component;
+
+/** Annuls the initiative of an annulled workbook, unless it still has a project, an indicator or a plan. Annulling it would end them. */
+@Component
+class InitiativeReversal implements ImportReversal {
+
+    static final String TYPE = "initiative";
+
+    private final UnchangedRecords unchanged;
+    private final Projects projects;
+    private final Indicators indicators;
+    private final Years years;
+
+    InitiativeReversal(UnchangedRecords unchanged, Projects projects, Indicators indicators, Years years) {
+        this.unchanged = unchanged;
+        this.projects = projects;
+        this.indicators = indicators;
+        this.years = years;
+    }
+
+    @Override
+    public String type() {
+        return TYPE;
+    }
+
+    @Override
+    public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
+        UUID id = items.get(0).record();
+        boolean used = !projects.names(id).isEmpty() || !indicators.all(id).isEmpty() || years.of(id).stream().anyMatch(it -> it.approvedAt() != null || it.goal() != null);
+        return used ? Map.of(id, KeptReason.USED) : unchanged.annul(items, grounds);
+    }
+
+    @Override
+    public Optional<String> warning() {
+        return Optional.of("past.annuls-initiative");
+    }
+}

@@ -1,0 +1,47 @@
+package org.hito.onboarding.workbook;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.annulment.batch.ImportItem;
+import org.hito.annulment.batch.ImportReversal;
+import org.hito.annulment.batch.KeptReason;
+import org.hito.annulment.batch.UnchangedRecords;
+import org.hito.organisation.register.Organisations;
+import org.springframework.stereotype.Component;
+
+/**
+ * Annuls the organisations that a workbook registered, one by one. Unlike the bulk reversal of a list, the ordinary annulment also
+ * removes their annulled pledges and their part in an annulled initiative.
+ */
+@Component
+class NewOrganisationReversal implements ImportReversal {
+
+    static final String TYPE = "new-organisation";
+
+    private static final String ANNULLABLE = "organisation";
+
+    private final UnchangedRecords unchanged;
+    private final Organisations organisations;
+
+    NewOrganisationReversal(UnchangedRecords unchanged, Organisations organisations) {
+        this.unchanged = unchanged;
+        this.organisations = organisations;
+    }
+
+    @Override
+    public String type() {
+        return TYPE;
+    }
+
+    @Override
+    public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
+        return unchanged.annul(items.stream().map(it -> ImportItem.created(ANNULLABLE, it.record())).toList(), grounds);
+    }
+
+    @Override
+    public Optional<Link> link(UUID id) {
+        return organisations.known(List.of(id)).stream().findFirst().map(it -> new Link(it.name(), "/actors/" + id));
+    }
+}

@@ -1,0 +1,28 @@
+package org.hito.spreadsheet.value;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A heading or a title can say that numbers are in thousands or millions. Its label takes a number as its argument. */
+public enum StatedScale {
+    BILLIONS(9, "miles de millones|mil millones|billions?"),
+    MILLIONS(6, "mill(ones|[oó]n|ions?)|mm(cop|usd|eur)?"),
+    THOUSANDS(3, "miles|mil|thousands?");
+
+    private final int zeros;
+    private final Pattern words;
+
+    StatedScale(int zeros, String words) {
+        this.zeros = zeros;
+        this.words = Pattern.compile("(?<!\\p{L})(" + words + ")(?!\\p{L})", Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+    }
+
+    public static Optional<StatedScale> in(String text) {
+        return Stream.of(values()).filter(it -> it.words.matcher(text).find()).findFirst();
+    }
+
+    public int zeros() {
+        return zeros;
+    }
+}
