@@ -294,6 +294,23 @@ class WorkbookImportTest {
         assertThat(scene.creation.openRound(stage).item().text()).contains("Marca");
     }
 
+    @Test
+    void aRowThatSaysWhatItsNumberMeansIsNotReadOtherwise() {
+        TestWorkbook workbook = indicator(new TestWorkbook(), past)
+                .row("Indicadores", "Empleos", "personas", "Aumentar", "Anual", "Empleo", "El cluster", "Final", "", past, 20, scene.today)
+                .sheet("Mediciones", "Indicador;Fecha;Valor;Unidad")
+                .row("Mediciones", "Sacos", past.plusDays(1), 8.4, "miles de sacos")
+                .row("Mediciones", "Sacos", past.plusDays(2), 12, "bultos")
+                .row("Mediciones", "Sacos", past.plusDays(3), 9_000, "Sacos")
+                .sheet("Aportes", "Aportante;Origen;Valor;Fecha del compromiso;Modalidad")
+                .row("Aportes", "Fondo " + scene.mark, "Cooperación", 900, past, "Especie");
+
+        JsonNode preview = scene.preview(scene.arrived(), workbook);
+
+        assertThat(preview.path("faults")).extracting(it -> it.path("sheet").asString() + " " + it.path("row").asInt()).containsExactlyInAnyOrder("Indicadores 3", "Mediciones 2", "Aportes 2");
+        assertThat(preview.path("warnings")).extracting(it -> it.path("code").asString() + it.path("rows")).contains("OTHER_UNIT[3]", "UNUSUAL_MEASUREMENT[4]");
+    }
+
     private void theGateIsBlocked(Stage stage) {
         assertThatThrownBy(() -> scene.creation.workOn(stage, "decide-gate"))
                 .isInstanceOfSatisfying(InvalidData.class, it -> assertThat(it.errors()).extracting(InvalidData.Error::message).singleElement().asString().contains("liberaría dinero"));

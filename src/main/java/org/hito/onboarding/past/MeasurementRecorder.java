@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.hito.platform.Doubts;
 import org.hito.platform.PlainName;
 import org.hito.platform.web.Amounts;
 import org.hito.results.indicator.Indicator;
@@ -72,6 +73,8 @@ class MeasurementRecorder {
                     row.note("ALREADY_STORED", "value");
                 } else if (other == null) {
                     values.put(value.day(), value);
+                    record.raiseDoubts(indicator, value);
+                    Doubts.take().forEach(it -> row.warn(it.code(), Message.text(it.text())));
                     if (before != null) {
                         row.warn(
                                 "REPLACES",
@@ -92,7 +95,7 @@ class MeasurementRecorder {
 
     private Optional<RecordMeasurementForm> read(PastRow row, Indicator indicator) {
         Optional<LocalDate> day = row.day("day");
-        Optional<BigDecimal> value = row.number("value", indicator.unit());
+        Optional<BigDecimal> value = row.quantity("value", indicator.unit());
         String source = row.text("source");
         if (day.filter(it -> !record.wrongInImport(it).isEmpty()).isPresent()) {
             row.fault("day", Message.of("past.problem.future"));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.hito.annulment.batch.ImportItem;
 import org.hito.finance.accounting.AccountingReport;
 import org.hito.finance.accounting.LedgerSheets;
@@ -34,7 +35,8 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 class MoneyRecorder {
 
-    private static final List<String> CURRENCIES = List.of(Spendings.CURRENCY, "USD", "EUR");
+    private static final Pattern IN_KIND = Pattern.compile("(?i)(aporte )?(en )?especie|in.kind");
+private static final List<String> CURRENCIES = List.of(Spendings.CURRENCY, "USD", "EUR");
 
     private final FormCommands commands;
     private final Contributions contributions;
@@ -114,6 +116,9 @@ class MoneyRecorder {
                 .put("quantity", 1)
                 .put("unit", workbook.format(Message.of("past.default-unit")))
                 .put("valuation", Valuation.AGREED.name()));
+        if (!form.has("inKind") && row.says(IN_KIND)) {
+            row.fault("inKind", Message.of("past.problem.in-kind"));
+        }
         Optional<LocalDate> due = row.day("due");
         String purpose = row.text("purpose");
         row.firstDay("pledgedOn").ifPresent(day -> {

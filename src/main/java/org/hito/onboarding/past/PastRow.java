@@ -7,19 +7,24 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.hito.form.typed.DateRange;
 import org.hito.form.typed.TypedQuantity;
 import org.hito.platform.InvalidData;
+import org.hito.platform.PlainName;
 import org.hito.spreadsheet.mapping.MappedSheet;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.table.Cell;
 import org.hito.spreadsheet.table.CellError;
+import org.hito.spreadsheet.table.NamedCurrency;
 import org.hito.spreadsheet.table.Sheet;
 import org.hito.spreadsheet.value.NoValue;
 import org.hito.spreadsheet.value.Reading;
+import org.hito.spreadsheet.value.StatedScale;
 import org.hito.spreadsheet.value.ValueError;
 import org.hito.spreadsheet.value.YesNo;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the cells of one row. An unreadable cell is reported once, gives no value, and makes the row invalid. */
 final class PastRow {
@@ -93,6 +98,27 @@ final class PastRow {
     /** The currency that an amount's own text, format or heading names. */
     Optional<String> currencyOf(String key) {
         return Optional.ofNullable(sheet.numbers(key).currency(cell(key))).map(Enum::name);
+    }
+
+    /** A value of an indicator. A unit in the row must not name another scale or currency than the indicator's. */
+    Optional<BigDecimal> quantity(String key, String unit) {
+        String written = text("unit");
+        if (!StatedScale.in(written).equals(StatedScale.in(written.isEmpty() ? "" : unit)) || conflict(NamedCurrency.in(written), NamedCurrency.in(unit))) {
+            return fault("unit", Message.of("past.problem.other-unit", written, unit));
+        }
+        if (!written.isEmpty() && !PlainName.of(written).equals(PlainName.of(unit)) && TypedQuantity.powerOfTen("", written, unit).isEmpty()) {
+            warn("OTHER_UNIT", Message.of("past.warning.other-unit", written, unit));
+        }
+        return number(key, unit);
+    }
+
+    private static boolean conflict(@Nullable NamedCurrency written, @Nullable NamedCurrency expected) {
+        return written != null && expected != null && written != expected;
+    }
+
+    /** Whether any cell, used or not, is just these words. */
+    boolean says(Pattern words) {
+        return line.cells().stream().anyMatch(words.asMatchPredicate());
     }
 
     /** A bare 0.5 or 1 could be a fraction or a percentage, so it is an error. */

@@ -191,6 +191,11 @@ public class RecordMeasurement implements FormCommand<Indicator, Measurement> {
         return wrong(indicator, form.day(), form.corrects());
     }
 
+    /** Raises the doubts that recording this value by hand would. */
+    public void raiseDoubts(Indicator indicator, RecordMeasurementForm form) {
+        doubts.check(indicator, null, form.day(), form.value());
+    }
+
     /** An import also takes values from before the baseline, which are history. */
     public List<FieldError> wrongInImport(LocalDate day) {
         return calendar.ahead(day) ? List.of(FieldError.notAfter("day", calendar.today())) : List.of();
