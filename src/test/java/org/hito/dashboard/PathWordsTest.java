@@ -63,7 +63,7 @@ class PathWordsTest {
                 .isEqualTo("«Construcción»");
     }
 
-    /** Those that have a history, or people, are called by it; a failed step, a token and a notice have no name. */
+    /** Those that have a history, or people, are called by it; a failed step, a token, a notice and an upload have no name. */
     @Test
     void everyThingThatAnAddressNamesByItsIdHasAName() {
         assertThat(mappings.getHandlerMethods().entrySet())
@@ -74,8 +74,7 @@ class PathWordsTest {
                 .extracting(it -> it.split("/")[1])
                 .filteredOn(it -> !words.hasTitle(it))
                 .isSubsetOf(
-                        "actors",
-                        "bodies",
+                        "actors", "attendance-imports", "bodies",
                         "decisions",
                         "incidents",
                         "initiatives",
@@ -86,7 +85,7 @@ class PathWordsTest {
                         "rounds",
                         "service-accounts",
                         "tasks",
-                        "tokens");
+                        "tokens", "workbook-imports");
     }
 
     @Test
