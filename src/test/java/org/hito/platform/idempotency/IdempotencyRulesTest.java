@@ -44,8 +44,11 @@ class IdempotencyRulesTest {
     private static final Set<String> HARMLESS = Set.of(
             "CommunityJson.address",
             "CorrectedRecord.path",
+            "KeptRecord.path",
             "NetworkPages.address",
+            "Reason.url",
             "SentCommunity.address",
+            "SentEnrolment.chainLink",
             "WebhookChange.url",
             "WebhookRequest.url",
             "WebhookPages.url");
