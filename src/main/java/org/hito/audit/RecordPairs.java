@@ -111,7 +111,7 @@ final class RecordPairs {
             return;
         }
         Key key = key(stream, data);
-List<Side> told = pairs.computeIfAbsent(key, it -> new Pair()).told;
+        List<Side> told = pairs.computeIfAbsent(key, it -> new Pair()).told;
         Map<String, Value> values = new LinkedHashMap<>();
         if ((kind.match() == Match.LAST || kind.match() == Match.COPY) && !told.isEmpty()) {
             values.putAll(told.remove(0).values);
@@ -172,7 +172,8 @@ List<Side> told = pairs.computeIfAbsent(key, it -> new Pair()).told;
     private void index(Map<String, Set<Key>> index, Key key, Side side) {
         Stream.concat(key.ids.stream(), kind.amended().types().stream().map(it -> side.value(it.name()).read))
                 .filter(String.class::isInstance)
-                .forEach(it -> index.computeIfAbsent(String.valueOf(it), record -> new LinkedHashSet<>()).add(key));
+                .forEach(it -> index.computeIfAbsent(String.valueOf(it), record -> new LinkedHashSet<>())
+                        .add(key));
     }
 
     /** A part that is identified by its own id names its record in a field that is called like the record's type. */

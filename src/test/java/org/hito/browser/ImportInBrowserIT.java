@@ -85,11 +85,15 @@ class ImportInBrowserIT {
 
     @Test
     void bringsInAClusterAndAnnulsItsImportOnAPhone(@Autowired CommunityCalendar calendar) throws IOException {
-        byte[] workbook = new SixYearCluster(calendar.today(), "Tatamá", "Bello").workbook().file().getBytes();
+        byte[] workbook = new SixYearCluster(calendar.today(), "Tatamá", "Bello")
+                .workbook()
+                .file()
+                .getBytes();
         try (Visitor director = Visitor.withSession(port, Screen.PHONE, as.session("director"))) {
             director.open("/initiatives/brought-in/file").choose("#file", "cluster.xlsx", workbook);
             director.press("form:has(#file) button").mustBeSound();
-            assertThat(director.text()).contains("Money by year", "Money by contributor", "Decisions that the council will confirm");
+            assertThat(director.text())
+                    .contains("Money by year", "Money by contributor", "Decisions that the council will confirm");
 
             director.press(CONTINUE).mustBeSound();
             assertThat(director.text()).contains("no further money is released");

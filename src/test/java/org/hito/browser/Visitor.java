@@ -185,10 +185,10 @@ class Visitor implements AutoCloseable {
     /** Chooses a file of that name, which the page keeps at once. */
     void choose(String field, String name, String text) {
         choose(field, name, text.getBytes(StandardCharsets.UTF_8));
-}
+    }
 
-void choose(String field, String name, byte[] content) {
-FilePayload file = new FilePayload(name, "text/plain", content);
+    void choose(String field, String name, byte[] content) {
+        FilePayload file = new FilePayload(name, "text/plain", content);
         traffic.perform(() -> page.locator(field).setInputFiles(file));
     }
 

@@ -74,7 +74,9 @@ class PathWordsTest {
                 .extracting(it -> it.split("/")[1])
                 .filteredOn(it -> !words.hasTitle(it))
                 .isSubsetOf(
-                        "actors", "attendance-imports", "bodies",
+                        "actors",
+                        "attendance-imports",
+                        "bodies",
                         "decisions",
                         "incidents",
                         "initiatives",
@@ -85,7 +87,8 @@ class PathWordsTest {
                         "rounds",
                         "service-accounts",
                         "tasks",
-                        "tokens", "workbook-imports");
+                        "tokens",
+                        "workbook-imports");
     }
 
     @Test

@@ -23,9 +23,9 @@ import tools.jackson.databind.json.JsonMapper;
 public final class TestWorkbook {
 
     /** A number with an Excel format. */
-public record Formatted(Number number, String format) {}
+    public record Formatted(Number number, String format) {}
 
-private final Map<String, List<List<Object>>> sheets = new LinkedHashMap<>();
+    private final Map<String, List<List<Object>>> sheets = new LinkedHashMap<>();
 
     /** @param headings separated by semicolons */
     public TestWorkbook sheet(String name, String headings) {
@@ -86,9 +86,9 @@ private final Map<String, List<List<Object>>> sheets = new LinkedHashMap<>();
                 if (cell instanceof Number number) {
                     sheet.value(row, column, number);
                 } else if (cell instanceof Formatted shown) {
-sheet.value(row, column, shown.number());
-sheet.style(row, column).format(shown.format()).set();
-} else if (cell instanceof LocalDate day) {
+                    sheet.value(row, column, shown.number());
+                    sheet.style(row, column).format(shown.format()).set();
+                } else if (cell instanceof LocalDate day) {
                     sheet.value(row, column, day);
                     sheet.style(row, column).format("dd/mm/yyyy").set();
                 } else if (!cell.equals("")) {

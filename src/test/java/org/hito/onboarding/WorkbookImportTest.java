@@ -246,7 +246,13 @@ class WorkbookImportTest {
         TestWorkbook workbook = new TestWorkbook()
                 .sheet("Aportes", "Aportante;Origen;Valor;Fecha del compromiso;Estado")
                 .row("Aportes", funder, "Cooperación", new Formatted(25_000, "[$USD] #,##0"), past, "")
-                .row("Aportes", "Alcaldía " + scene.mark, "Público local", new Formatted(900, "[$$-409]#,##0"), past, "")
+                .row(
+                        "Aportes",
+                        "Alcaldía " + scene.mark,
+                        "Público local",
+                        new Formatted(900, "[$$-409]#,##0"),
+                        past,
+                        "")
                 .row("Aportes", "Cámara " + scene.mark, "Público local", 7_000, past, "ANULADO")
                 .sheet("Convenios", "Aportante;Origen;Valor comprometido (EUR);Fecha del compromiso")
                 .row("Convenios", "Agencia " + scene.mark, "Cooperación", 18_000, past)
@@ -256,39 +262,72 @@ class WorkbookImportTest {
 
         JsonNode preview = scene.preview(stage, workbook);
 
-        assertThat(preview.at("/totals/funders")).extracting(it -> it.path("currency").asString() + " " + it.path("pledged").asInt() + " " + it.path("received").asInt())
+        assertThat(preview.at("/totals/funders"))
+                .extracting(it -> it.path("currency").asString() + " "
+                        + it.path("pledged").asInt() + " " + it.path("received").asInt())
                 .containsExactlyInAnyOrder("USD 25000 1500", "COP 900 0", "EUR 18000 0");
         assertThat(preview.path("warnings").findValuesAsString("code")).contains("VOID_ROW", "NOT_AN_ENTRY");
 
         workbook.row("Movimientos", past, "Ingreso", new Formatted(30, "[$USD] #,##0"), "Alcaldía " + scene.mark, "")
                 .sheet("Indicadores", INDICATOR_HEADINGS)
-                .row("Indicadores", "Ventas", "USD", "Aumentar", "Anual", "Exportaciones", "El cluster", "Final", 1_000, past, new Formatted(0.15, "0%"), scene.today);
-        assertThat(scene.preview(stage, workbook).path("faults")).extracting(it -> it.path("sheet").asString() + " " + it.path("row").asInt()).containsExactlyInAnyOrder("Movimientos 4", "Indicadores 2");
+                .row(
+                        "Indicadores",
+                        "Ventas",
+                        "USD",
+                        "Aumentar",
+                        "Anual",
+                        "Exportaciones",
+                        "El cluster",
+                        "Final",
+                        1_000,
+                        past,
+                        new Formatted(0.15, "0%"),
+                        scene.today);
+        assertThat(scene.preview(stage, workbook).path("faults"))
+                .extracting(
+                        it -> it.path("sheet").asString() + " " + it.path("row").asInt())
+                .containsExactlyInAnyOrder("Movimientos 4", "Indicadores 2");
     }
 
     @ParameterizedTest
-    @CsvSource({"Valor (millones de pesos),'',MILLIONS,45000000", "Valor,Cifras en miles de pesos,THOUSANDS,45000", "Valor,Cifras en miles de pesos,AS_WRITTEN,45"})
+    @CsvSource({
+        "Valor (millones de pesos),'',MILLIONS,45000000",
+        "Valor,Cifras en miles de pesos,THOUSANDS,45000",
+        "Valor,Cifras en miles de pesos,AS_WRITTEN,45"
+    })
     void aScaleInAHeadingOrTitleIsAskedAbout(String heading, String title, String answer, long expected) {
         Stage stage = scene.arrived();
-        TestWorkbook workbook = new TestWorkbook().sheet("Aportes", title)
+        TestWorkbook workbook = new TestWorkbook()
+                .sheet("Aportes", title)
                 .row("Aportes", "Aportante", "Origen", heading, "Fecha del compromiso")
                 .row("Aportes", "Fondo " + scene.mark, "Cooperación", 45, past);
 
-        assertThat(scene.preview(stage, workbook).path("warnings")).filteredOn(it -> it.path("code").asString().equals("SCALE_ASSUMED")).extracting(it -> it.path("question").asString()).containsExactly("scale.1.C");
-        JsonNode answered = workbook.upload(scene.api, scene.director, "?initiative=" + stage.initiative() + "&answer=scale.1.C:" + answer);
+        assertThat(scene.preview(stage, workbook).path("warnings"))
+                .filteredOn(it -> it.path("code").asString().equals("SCALE_ASSUMED"))
+                .extracting(it -> it.path("question").asString())
+                .containsExactly("scale.1.C");
+        JsonNode answered = workbook.upload(
+                scene.api, scene.director, "?initiative=" + stage.initiative() + "&answer=scale.1.C:" + answer);
         assertThat(answered.at("/totals/funders/0/pledged").asLong()).isEqualTo(expected);
-        assertThat(answered.path("warnings").findValuesAsString("code")).doesNotContain("SCALE_ASSUMED", "UNKNOWN_ANSWER");
+        assertThat(answered.path("warnings").findValuesAsString("code"))
+                .doesNotContain("SCALE_ASSUMED", "UNKNOWN_ANSWER");
     }
 
     @Test
     void anInitiativeStaysWithTheProjectThatSomebodyHasWorkedOn() {
-        JsonNode imported = TestWorkbook.confirm(scene.api, 201, scene.director, project(scene.operating(), past, "En ejecución").upload(scene.api, scene.director, ""));
+        JsonNode imported = TestWorkbook.confirm(
+                scene.api,
+                201,
+                scene.director,
+                project(scene.operating(), past, "En ejecución").upload(scene.api, scene.director, ""));
         Stage stage = scene.stage(imported);
         String batch = imported.path("import").asString();
         scene.creation.workOn(stage, "report-progress");
-        assertThat(scene.money.page("/records/import/" + batch + "/annul")).contains("también se anulará la iniciativa");
+        assertThat(scene.money.page("/records/import/" + batch + "/annul"))
+                .contains("también se anulará la iniciativa");
 
-        assertThat(scene.money.annul(200, "import", batch).path("kept").findValuesAsString("type")).containsExactly("initiative", "project");
+        assertThat(scene.money.annul(200, "import", batch).path("kept").findValuesAsString("type"))
+                .containsExactly("initiative", "project");
 
         assertThat(scene.get(stage, "").path("status").asString()).isEqualTo("OPERATING");
         assertThat(scene.creation.openRound(stage).item().text()).contains("Marca");
@@ -297,7 +336,19 @@ class WorkbookImportTest {
     @Test
     void aRowThatSaysWhatItsNumberMeansIsNotReadOtherwise() {
         TestWorkbook workbook = indicator(new TestWorkbook(), past)
-                .row("Indicadores", "Empleos", "personas", "Aumentar", "Anual", "Empleo", "El cluster", "Final", "", past, 20, scene.today)
+                .row(
+                        "Indicadores",
+                        "Empleos",
+                        "personas",
+                        "Aumentar",
+                        "Anual",
+                        "Empleo",
+                        "El cluster",
+                        "Final",
+                        "",
+                        past,
+                        20,
+                        scene.today)
                 .sheet("Mediciones", "Indicador;Fecha;Valor;Unidad")
                 .row("Mediciones", "Sacos", past.plusDays(1), 8.4, "miles de sacos")
                 .row("Mediciones", "Sacos", past.plusDays(2), 12, "bultos")
@@ -307,13 +358,22 @@ class WorkbookImportTest {
 
         JsonNode preview = scene.preview(scene.arrived(), workbook);
 
-        assertThat(preview.path("faults")).extracting(it -> it.path("sheet").asString() + " " + it.path("row").asInt()).containsExactlyInAnyOrder("Indicadores 3", "Mediciones 2", "Aportes 2");
-        assertThat(preview.path("warnings")).extracting(it -> it.path("code").asString() + it.path("rows")).contains("OTHER_UNIT[3]", "UNUSUAL_MEASUREMENT[4]");
+        assertThat(preview.path("faults"))
+                .extracting(
+                        it -> it.path("sheet").asString() + " " + it.path("row").asInt())
+                .containsExactlyInAnyOrder("Indicadores 3", "Mediciones 2", "Aportes 2");
+        assertThat(preview.path("warnings"))
+                .extracting(it -> it.path("code").asString() + it.path("rows"))
+                .contains("OTHER_UNIT[3]", "UNUSUAL_MEASUREMENT[4]");
     }
 
     private void theGateIsBlocked(Stage stage) {
         assertThatThrownBy(() -> scene.creation.workOn(stage, "decide-gate"))
-                .isInstanceOfSatisfying(InvalidData.class, it -> assertThat(it.errors()).extracting(InvalidData.Error::message).singleElement().asString().contains("liberaría dinero"));
+                .isInstanceOfSatisfying(InvalidData.class, it -> assertThat(it.errors())
+                        .extracting(InvalidData.Error::message)
+                        .singleElement()
+                        .asString()
+                        .contains("liberaría dinero"));
     }
 
     private TestWorkbook smallPast() {

@@ -38,8 +38,8 @@ class ImportBatchRecords implements RecordDeclaration {
         return List.of(RecordType.of(ImportBatch.TYPE, "import_batch")
                 .parts("import_item")
                 .readableBy(ReadRule.TEAM)
-.address(PAGE)
-.titledBy("file_name")
+                .address(PAGE)
+                .titledBy("file_name")
                 .events(CONFIRMED, ANNULLED)
                 .notCompared(
                         "the list of the records that an import stored",

@@ -107,9 +107,9 @@ final class AccountingFile {
 
     private boolean isEntry(Sheet.Line line) {
         if (VoidMark.isIn(line)) {
-return false;
-}
-Stream<String> texts = line.cells().stream().map(PlainName::of);
+            return false;
+        }
+        Stream<String> texts = line.cells().stream().map(PlainName::of);
         if (date(line).value() != null) {
             // "Saldo final" can also be the concept of a last payment, whose row then has a type.
             return schema.side(text(line, AccountingField.TYPE)) != null || texts.noneMatch(BALANCE.asMatchPredicate());

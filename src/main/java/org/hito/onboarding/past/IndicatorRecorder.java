@@ -96,17 +96,17 @@ class IndicatorRecorder {
         Optional<LocalDate> baselineDay = baseline.flatMap(
                 it -> row.needed("baselineDate", row.beforeArrival("baselineDate", row.day("baselineDate"))));
         if (baseline.isEmpty() && !row.written("baselineDate").isEmpty()) {
-row.fault("baseline", Message.of("past.problem.missing"));
-}
-form.put("known", baseline.isPresent() ? "YES" : "NO");
+            row.fault("baseline", Message.of("past.problem.missing"));
+        }
+        form.put("known", baseline.isPresent() ? "YES" : "NO");
         baselineDay.ifPresent(day -> form.put("baseline", baseline.orElseThrow())
                 .put("baselineDate", day.toString())
                 .put("baselineSource", source));
 
         SortedMap<LocalDate, BigDecimal> targets = new TreeMap<>();
         row.number("target", unit).ifPresent(it -> addTarget(targets, row, "targetDate", it, baselineDay));
-        targetRows.forEach(
-                other -> other.quantity("value", unit).ifPresent(it -> addTarget(targets, other, "by", it, baselineDay)));
+        targetRows.forEach(other ->
+                other.quantity("value", unit).ifPresent(it -> addTarget(targets, other, "by", it, baselineDay)));
         if (targets.isEmpty() && row.isValid()) {
             row.fault("target", Message.of("past.problem.no-target"));
         }

@@ -36,7 +36,7 @@ import tools.jackson.databind.node.ObjectNode;
 class MoneyRecorder {
 
     private static final Pattern IN_KIND = Pattern.compile("(?i)(aporte )?(en )?especie|in.kind");
-private static final List<String> CURRENCIES = List.of(Spendings.CURRENCY, "USD", "EUR");
+    private static final List<String> CURRENCIES = List.of(Spendings.CURRENCY, "USD", "EUR");
 
     private final FormCommands commands;
     private final Contributions contributions;
@@ -96,8 +96,9 @@ private static final List<String> CURRENCIES = List.of(Spendings.CURRENCY, "USD"
 
     private static ObjectNode read(
             PastRow row, Vocabulary<UUID> projects, Vocabulary<String> currencies, PastWorkbook workbook) {
-        String currency =
-                named(row, "currency", currencies, "past.problem.currency").or(() -> row.currencyOf("amount")).orElse(Spendings.CURRENCY);
+        String currency = named(row, "currency", currencies, "past.problem.currency")
+                .or(() -> row.currencyOf("amount"))
+                .orElse(Spendings.CURRENCY);
         ObjectNode form = JsonNodeFactory.instance
                 .objectNode()
                 .put("contributor", row.text("contributor"))

@@ -64,7 +64,9 @@ public class PastRecorder {
         progress.expect(
                 sheets.stream().mapToInt(it -> it.sheet().lines().size()).sum());
         for (MappedSheet sheet : sheets) {
-            sheet.sheet().lines().stream().filter(it -> !schema.isLedger(sheet) && VoidMark.isIn(it)).forEach(it -> findings.note("VOID_ROW", sheet.sheet().name(), "", it.number()));
+            sheet.sheet().lines().stream()
+                    .filter(it -> !schema.isLedger(sheet) && VoidMark.isIn(it))
+                    .forEach(it -> findings.note("VOID_ROW", sheet.sheet().name(), "", it.number()));
         }
         PastWorkbook workbook = new PastWorkbook(initiative, arrivedOn, sheets, findings, progress, services);
         List<Project> added = projects.record(workbook);

@@ -103,10 +103,13 @@ final class PastRow {
     /** A value of an indicator. A unit in the row must not name another scale or currency than the indicator's. */
     Optional<BigDecimal> quantity(String key, String unit) {
         String written = text("unit");
-        if (!StatedScale.in(written).equals(StatedScale.in(written.isEmpty() ? "" : unit)) || conflict(NamedCurrency.in(written), NamedCurrency.in(unit))) {
+        if (!StatedScale.in(written).equals(StatedScale.in(written.isEmpty() ? "" : unit))
+                || conflict(NamedCurrency.in(written), NamedCurrency.in(unit))) {
             return fault("unit", Message.of("past.problem.other-unit", written, unit));
         }
-        if (!written.isEmpty() && !PlainName.of(written).equals(PlainName.of(unit)) && TypedQuantity.powerOfTen("", written, unit).isEmpty()) {
+        if (!written.isEmpty()
+                && !PlainName.of(written).equals(PlainName.of(unit))
+                && TypedQuantity.powerOfTen("", written, unit).isEmpty()) {
             warn("OTHER_UNIT", Message.of("past.warning.other-unit", written, unit));
         }
         return number(key, unit);

@@ -58,11 +58,14 @@ public enum PastSheet {
     TARGETS(
             text("indicator", 300).asRequired(),
             number("value").asRequired(),
-            date("by").asRequired(), text("unit", 60)),
+            date("by").asRequired(),
+            text("unit", 60)),
     MEASUREMENTS(
             text("indicator", 300).asRequired(),
             date("day").asRequired(),
-            number("value").asRequired(), text("unit", 60), text("source", 200)),
+            number("value").asRequired(),
+            text("unit", 60),
+            text("source", 200)),
     PLANS(
             text("year", 10).asRequired(),
             date("approvedOn"),

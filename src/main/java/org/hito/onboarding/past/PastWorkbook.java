@@ -93,7 +93,9 @@ public final class PastWorkbook {
             if (sheet.sheet().lines().size() > MAX_ROWS) {
                 throw new TooLarge("problem.past-rows", sheet.sheet().name(), MAX_ROWS);
             }
-            sheet.sheet().lines().stream().filter(it -> !VoidMark.isIn(it)).forEach(it -> rows.add(new PastRow(kind, sheet, it, this)));
+            sheet.sheet().lines().stream()
+                    .filter(it -> !VoidMark.isIn(it))
+                    .forEach(it -> rows.add(new PastRow(kind, sheet, it, this)));
         }
         return rows;
     }

@@ -39,7 +39,9 @@ class InitiativeReversal implements ImportReversal {
     @Override
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
         UUID id = items.get(0).record();
-        boolean used = !projects.names(id).isEmpty() || !indicators.all(id).isEmpty() || years.of(id).stream().anyMatch(it -> it.approvedAt() != null || it.goal() != null);
+        boolean used = !projects.names(id).isEmpty()
+                || !indicators.all(id).isEmpty()
+                || years.of(id).stream().anyMatch(it -> it.approvedAt() != null || it.goal() != null);
         return used ? Map.of(id, KeptReason.USED) : unchanged.annul(items, grounds);
     }
 

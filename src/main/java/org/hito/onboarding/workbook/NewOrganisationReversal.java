@@ -37,7 +37,11 @@ class NewOrganisationReversal implements ImportReversal {
 
     @Override
     public Map<UUID, KeptReason> reverse(List<ImportItem> items, String grounds) {
-        return unchanged.annul(items.stream().map(it -> ImportItem.created(ANNULLABLE, it.record())).toList(), grounds);
+        return unchanged.annul(
+                items.stream()
+                        .map(it -> ImportItem.created(ANNULLABLE, it.record()))
+                        .toList(),
+                grounds);
     }
 
     @Override

@@ -147,7 +147,11 @@ public class DecideGate {
 
     /** Whether the money that going on would release may be released now. */
     public Permission toRelease(Project project) {
-        return project.nextRelease().signum() == 0 ? Permission.granted() : conditions.stream().map(it -> it.toRelease(project.initiative())).reduce(Permission.granted(), Permission::and);
+        return project.nextRelease().signum() == 0
+                ? Permission.granted()
+                : conditions.stream()
+                        .map(it -> it.toRelease(project.initiative()))
+                        .reduce(Permission.granted(), Permission::and);
     }
 
     /** Whoever directs did not see it happen where gates are by two; what a council decides stands on the start page. */

@@ -239,7 +239,11 @@ public class Project {
 
     /** What a decision to go on would release now. */
     public BigDecimal nextRelease() {
-        return gate() == Gate.G4 ? BigDecimal.ZERO : budget().next(course.pays(needsAnotherCycle())).map(BudgetPart::amount).orElse(BigDecimal.ZERO);
+        return gate() == Gate.G4
+                ? BigDecimal.ZERO
+                : budget().next(course.pays(needsAnotherCycle()))
+                        .map(BudgetPart::amount)
+                        .orElse(BigDecimal.ZERO);
     }
 
     private boolean needsAnotherCycle() {

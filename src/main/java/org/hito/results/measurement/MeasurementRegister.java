@@ -87,7 +87,7 @@ class MeasurementRegister {
                 .filter(id -> isMoved(row, id, answers.text(DAY).orElse("")))
                 .map(id -> series(row, indicators.seen(UUID.fromString(id))).baseline())
                 .filter(baseline -> !LocalDate.parse(row.text("on_day")).isBefore(baseline.on()))
-.ifPresent(baseline -> errors.addAll(answers.notBefore(DAY, baseline.on())));
+                .ifPresent(baseline -> errors.addAll(answers.notBefore(DAY, baseline.on())));
         return errors;
     }
 

@@ -71,7 +71,8 @@ record CellFormat(Kind kind, int digits, boolean scaled, @Nullable NamedCurrency
         return new CellFormat(
                 kind(symbols, lower.replace("_%", "").contains("%")),
                 symbols.matches("0+") ? symbols.length() : 0,
-                symbols.matches(".*[0#?],+(?![0#?,]).*"), NamedCurrency.in(lower.replaceAll("[\\\\\"]|_.", "").replaceAll("[#0]", " ")));
+                symbols.matches(".*[0#?],+(?![0#?,]).*"),
+                NamedCurrency.in(lower.replaceAll("[\\\\\"]|_.", "").replaceAll("[#0]", " ")));
     }
 
     private static Kind kind(String symbols, boolean percentSign) {
@@ -102,7 +103,13 @@ record CellFormat(Kind kind, int digits, boolean scaled, @Nullable NamedCurrency
         BigDecimal rounded = stored.round(EXCEL_PRECISION);
         BigDecimal number = rounded.scale() > 2 ? rounded : stored;
         return switch (kind) {
-            case NUMBER -> currency != null ? Cell.ofAmount(number, currency) : new Cell(padded(Cell.of(number).text()), from1904 ? Cell.Type.NUMBER_1904 : Cell.Type.NUMBER, false);
+            case NUMBER ->
+                currency != null
+                        ? Cell.ofAmount(number, currency)
+                        : new Cell(
+                                padded(Cell.of(number).text()),
+                                from1904 ? Cell.Type.NUMBER_1904 : Cell.Type.NUMBER,
+                                false);
             case PERCENT -> Cell.ofPercent(number.movePointRight(2));
             case PERCENT_SIGN -> Cell.ofPercent(number);
             case DATE, MONTH, YEAR, TIME -> moment(number.doubleValue(), from1904);

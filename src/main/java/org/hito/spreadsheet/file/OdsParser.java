@@ -118,7 +118,10 @@ final class OdsParser {
         return cell.shown.contains("%")
                 ? new CellFormat(CellFormat.Kind.PERCENT_SIGN)
                 : new CellFormat(
-                        CellFormat.Kind.NUMBER, PADDED.matcher(cell.shown).matches() ? cell.shown.length() : 0, false, NamedCurrency.in(cell.shown.replaceAll("\\d", " ")));
+                        CellFormat.Kind.NUMBER,
+                        PADDED.matcher(cell.shown).matches() ? cell.shown.length() : 0,
+                        false,
+                        NamedCurrency.in(cell.shown.replaceAll("\\d", " ")));
     }
 
     private static CellFormat dateFormat(Content cell) {

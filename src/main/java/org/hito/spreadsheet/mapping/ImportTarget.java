@@ -24,7 +24,11 @@ public record ImportTarget(String key, Message label, List<ImportField> fields, 
     private static Optional<String> withoutUnit(String heading) {
         int bracket = heading.lastIndexOf('(');
         String unit = heading.substring(bracket + 1);
-        return bracket > 0 && (NamedCurrency.in(unit) != null || StatedScale.in(unit).isPresent()) ? Optional.of(heading.substring(0, bracket)) : Optional.empty();
+        return bracket > 0
+                        && (NamedCurrency.in(unit) != null
+                                || StatedScale.in(unit).isPresent())
+                ? Optional.of(heading.substring(0, bracket))
+                : Optional.empty();
     }
 
     /** The field key of each column, or null. Of a heading on several rows, the last row alone may name the field. */
@@ -34,7 +38,12 @@ public record ImportTarget(String key, Message label, List<ImportField> fields, 
         for (int column = 0; column < keys.size(); column++) {
             List<Cell> parts = sheet.headingParts(column);
             if (keys.get(column) == null) {
-                keys.set(column, withoutUnit(sheet.header().get(column)).map(headings::find).filter(this::isNumber).orElse(null));
+                keys.set(
+                        column,
+                        withoutUnit(sheet.header().get(column))
+                                .map(headings::find)
+                                .filter(this::isNumber)
+                                .orElse(null));
             }
             if (keys.get(column) == null && parts.size() > 1) {
                 keys.set(column, headings.find(parts.get(parts.size() - 1).text()));
@@ -44,6 +53,8 @@ public record ImportTarget(String key, Message label, List<ImportField> fields, 
     }
 
     private boolean isNumber(String fieldKey) {
-        return field(fieldKey).filter(it -> it.type() == ImportField.Type.NUMBER).isPresent();
+        return field(fieldKey)
+                .filter(it -> it.type() == ImportField.Type.NUMBER)
+                .isPresent();
     }
 }

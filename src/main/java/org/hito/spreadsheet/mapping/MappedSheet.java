@@ -52,7 +52,7 @@ public final class MappedSheet {
     MappedSheet(Sheet sheet, ImportTarget target, ImportSchema schema, Answers answers, String keyPrefix) {
         this.sheet = sheet;
         this.target = target;
-this.schema = schema;
+        this.schema = schema;
         this.answers = answers;
         this.keyPrefix = keyPrefix;
         List<@Nullable String> proposal = schema.proposeColumns(target, sheet, answers);
@@ -127,11 +127,14 @@ this.schema = schema;
 
     /** The reader for the numbers of a field. */
     public NumberColumn numbers(String field) {
-        return numbers.computeIfAbsent(
-                field,
-                it -> {
-            NumberColumn column = NumberColumn.of(cells(columns(it)), answer(Answers.DECIMAL, columns(it), DecimalSign.class));
-            int zeros = statedScale(it).filter(scale -> scale.name().equals(answers.get(key(SCALE, columns(it).get(0))))).map(StatedScale::zeros).orElse(0);
+        return numbers.computeIfAbsent(field, it -> {
+            NumberColumn column =
+                    NumberColumn.of(cells(columns(it)), answer(Answers.DECIMAL, columns(it), DecimalSign.class));
+            int zeros = statedScale(it)
+                    .filter(scale -> scale.name()
+                            .equals(answers.get(key(SCALE, columns(it).get(0)))))
+                    .map(StatedScale::zeros)
+                    .orElse(0);
             return schema.holdsAmounts(target, it) ? column.stated(zeros, NamedCurrency.in(heading(it))) : column;
         });
     }
@@ -141,17 +144,27 @@ this.schema = schema;
         if (!schema.holdsAmounts(target, field) || cells(columns(field)).isEmpty()) {
             return Optional.empty();
         }
-        Stream<String> notes = sheet.left().stream().filter(it -> it.kind() == LeftOut.Kind.TITLE || it.kind() == LeftOut.Kind.FOOTNOTE).map(LeftOut::words);
-        return Stream.concat(Stream.of(heading(field)), notes).flatMap(it -> StatedScale.in(it).stream()).findFirst();
+        Stream<String> notes = sheet.left().stream()
+                .filter(it -> it.kind() == LeftOut.Kind.TITLE || it.kind() == LeftOut.Kind.FOOTNOTE)
+                .map(LeftOut::words);
+        return Stream.concat(Stream.of(heading(field)), notes)
+                .flatMap(it -> StatedScale.in(it).stream())
+                .findFirst();
     }
 
     private Question scaleQuestion(String field, StatedScale scale) {
         List<Integer> columns = columns(field);
         String example = cells(columns).get(0).text();
         String key = key(SCALE, columns.get(0));
-        return new Question(key, Message.of("import.question", span(columns), example),
-                List.of(new Question.Option(scale.name(), Message.of("StatedScale." + scale, example)), new Question.Option(AS_WRITTEN, Message.of("StatedScale.AS_WRITTEN", example))),
-                answers.get(key), Remark.of("SCALE_ASSUMED", Message.of("import.warning.SCALE_ASSUMED", span(columns), example)).inColumns(columns));
+        return new Question(
+                key,
+                Message.of("import.question", span(columns), example),
+                List.of(
+                        new Question.Option(scale.name(), Message.of("StatedScale." + scale, example)),
+                        new Question.Option(AS_WRITTEN, Message.of("StatedScale.AS_WRITTEN", example))),
+                answers.get(key),
+                Remark.of("SCALE_ASSUMED", Message.of("import.warning.SCALE_ASSUMED", span(columns), example))
+                        .inColumns(columns));
     }
 
     /** The reader for the dates of a field. */
@@ -253,7 +266,14 @@ this.schema = schema;
                 .filter(it -> has(it.key()))
                 .flatMap(it -> switch (it.type()) {
                     case TEXT -> Stream.empty();
-                    case NUMBER -> Stream.concat(question(Answers.DECIMAL, "DECIMAL_ASSUMED", columns(it.key()), numbers(it.key()).decimal()), statedScale(it.key()).map(scale -> scaleQuestion(it.key(), scale)).stream());
+                    case NUMBER ->
+                        Stream.concat(
+                                question(
+                                        Answers.DECIMAL,
+                                        "DECIMAL_ASSUMED",
+                                        columns(it.key()),
+                                        numbers(it.key()).decimal()),
+                                statedScale(it.key()).map(scale -> scaleQuestion(it.key(), scale)).stream());
                     case DATE -> dateQuestions(dateColumns(it.key()), dates(it.key())).stream();
                 })
                 .distinct();

@@ -32,7 +32,8 @@ public final class NumberColumn {
     /** That of a cell which names none, or null. */
     private final @Nullable NamedCurrency currency;
 
-    private NumberColumn(Convention<DecimalSign> decimal, boolean onlyThousands, int zeros, @Nullable NamedCurrency currency) {
+    private NumberColumn(
+            Convention<DecimalSign> decimal, boolean onlyThousands, int zeros, @Nullable NamedCurrency currency) {
         this.zeros = zeros;
         this.currency = currency;
         this.onlyThousands = onlyThousands;
@@ -62,7 +63,9 @@ public final class NumberColumn {
         return new NumberColumn(
                 decimal,
                 decimal.assumed()
-                        && numbers(texts).noneMatch(it -> it.readings().count() == 1), 0, null);
+                        && numbers(texts).noneMatch(it -> it.readings().count() == 1),
+                0,
+                null);
     }
 
     /** The same reader for a column whose heading or title says how its numbers are meant. */
@@ -72,7 +75,8 @@ public final class NumberColumn {
 
     /** The currency that the cell's text, its format or its heading names, or null. */
     public @Nullable NamedCurrency currency(Cell cell) {
-        NamedCurrency own = cell.type() == Cell.Type.TEXT ? NamedCurrency.in(cell.text().replaceAll("\\d", " ")) : cell.currency();
+        NamedCurrency own =
+                cell.type() == Cell.Type.TEXT ? NamedCurrency.in(cell.text().replaceAll("\\d", " ")) : cell.currency();
         return own == null ? currency : own;
     }
 
@@ -119,7 +123,9 @@ public final class NumberColumn {
             return Reading.unread(cell, ValueError.OTHER_CURRENCY);
         }
         boolean hasOwnScale = cell.percent() || StatedScale.in(cell.text()).isPresent();
-        return zeros == 0 || hasOwnScale ? reading : Reading.of(TypedNumber.plain(value.scaleByPowerOfTen(zeros)), reading.marked());
+        return zeros == 0 || hasOwnScale
+                ? reading
+                : Reading.of(TypedNumber.plain(value.scaleByPowerOfTen(zeros)), reading.marked());
     }
 
     private Reading<BigDecimal> exact(Cell cell, String unit) {

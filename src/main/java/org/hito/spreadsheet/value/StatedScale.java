@@ -15,7 +15,8 @@ public enum StatedScale {
 
     StatedScale(int zeros, String words) {
         this.zeros = zeros;
-        this.words = Pattern.compile("(?<!\\p{L})(" + words + ")(?!\\p{L})", Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+        this.words = Pattern.compile(
+                "(?<!\\p{L})(" + words + ")(?!\\p{L})", Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
     }
 
     public static Optional<StatedScale> in(String text) {

@@ -93,8 +93,9 @@ class ImportAnnulmentTest {
 
         ImportSample.paste(scene, line(800, 1) + line(500, 2));
 
-        scene.correct(200, "measurement", measurements(indicator).get(0).id().toString(), "day", scene.today.minusDays(700));
-assertThat(measurements(indicator)).hasSize(2);
+        scene.correct(
+                200, "measurement", measurements(indicator).get(0).id().toString(), "day", scene.today.minusDays(700));
+        assertThat(measurements(indicator)).hasSize(2);
         assertThat(reading.get()).isEqualTo(unmeasured);
         assertThat(scene.get(scene.path() + "/status")).isEqualTo(before);
         assertThat(scene.bean(JdbcClient.class)

@@ -59,7 +59,17 @@ class CellFormatTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"[$USD] #,##0|USD", "\"US$\" #,##0.00|USD", "#,##0\\ [$€-C0A]|EUR", "[$COP]\\ #,##0|COP", "0\"USD\"|USD", "[$$-240A] #,##0|", "\"$\"#,##0|"})
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "[$USD] #,##0|USD",
+                "\"US$\" #,##0.00|USD",
+                "#,##0\\ [$€-C0A]|EUR",
+                "[$COP]\\ #,##0|COP",
+                "0\"USD\"|USD",
+                "[$$-240A] #,##0|",
+                "\"$\"#,##0|"
+            })
     void aFormatCanNameACurrency(String code, NamedCurrency expected) {
         Cell cell = CellFormat.of(code).cell(BigDecimal.TEN, false);
 

@@ -83,12 +83,18 @@ class GateDesk {
 
     /** Why no money may be released now. */
     private Optional<String> heldBack(TaskFacts task) {
-        return decideGate.toRelease(projects.get(ProjectKey.of(task))).denial().map(it -> text(it.messageKey(), it.args()));
+        return decideGate
+                .toRelease(projects.get(ProjectKey.of(task)))
+                .denial()
+                .map(it -> text(it.messageKey(), it.args()));
     }
 
     List<FieldError> check(TaskFacts task, Answers answers) {
-        boolean goesOn = answers.text("decision").filter(GateOutcome.GO.name()::equals).isPresent();
-        return goesOn && heldBack(task).isPresent() ? List.of(FieldError.byRule("decision", "money-held-back")) : past(answers);
+        boolean goesOn =
+                answers.text("decision").filter(GateOutcome.GO.name()::equals).isPresent();
+        return goesOn && heldBack(task).isPresent()
+                ? List.of(FieldError.byRule("decision", "money-held-back"))
+                : past(answers);
     }
 
     private List<FieldError> past(Answers answers) {
