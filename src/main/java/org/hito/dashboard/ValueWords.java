@@ -110,9 +110,11 @@ public class ValueWords {
         if (key.equals("process")) {
             return models.name(kept, LocaleContextHolder.getLocale());
         }
+        if (key.equals("importKind")) {
+            return textOr("import.kind." + kept, kept);
+        }
         if (SENTENCE.matcher(kept).matches()) {
-            String sentence = refusals.text(kept);
-            return sentence.isEmpty() ? kept : sentence;
+            return textOr(kept, kept);
         }
         return CONSTANT.matcher(kept).matches() ? constant(event, key, kept) : kept;
     }
@@ -146,6 +148,11 @@ public class ValueWords {
                         .endsWith("." + key + "." + constant.toLowerCase(Locale.ROOT)))
                 .findFirst()
                 .map(refusals::text);
+    }
+
+    private String textOr(String key, String otherwise) {
+        String text = refusals.text(key);
+        return text.isEmpty() ? otherwise : text;
     }
 
     private static String last(String key) {
