@@ -66,7 +66,7 @@ public class RecordTypes implements RecordPages, SmartInitializingSingleton {
                 .findFirst();
     }
 
-    /** Never {@link ReadRule#FORM}. An event or process that nobody declared is for auditors only. */
+    /** Never {@link ReadRule#FORM}. An undeclared event is for auditors only, and a chamber's own process for the team. */
     public ReadRule readRule(HistoryEntry entry) {
         Index known = index.obtain();
         ReadRule rule = known.events.getOrDefault(entry.event(), ReadRule.AUDITORS);
@@ -76,7 +76,7 @@ public class RecordTypes implements RecordPages, SmartInitializingSingleton {
         Map<String, @Nullable Object> data = entry.data();
         return data == null
                 ? ReadRule.AUDITORS
-                : known.processes.getOrDefault(String.valueOf(data.get("process")), ReadRule.AUDITORS);
+                : known.processes.getOrDefault(String.valueOf(data.get("process")), ReadRule.TEAM);
     }
 
     /** The tables in which names stay when a person is erased, each with the reason. */

@@ -68,12 +68,12 @@ public class CompleteTask {
         if (!first) {
             throw StateMoved.slip("problem.task-done");
         }
-        record(row, handed, accepted, now);
+        trail.record(entry(row, handed, accepted, now));
         events.publishEvent(new TaskSubmitted(row));
         processes.completeTask(taskId, facts);
     }
 
-    private void record(TaskRow row, TaskForms.Handed handed, FormSubmission.Accepted accepted, Instant now) {
+    static TrailEntry entry(TaskRow row, TaskForms.Handed handed, FormSubmission.Accepted accepted, Instant now) {
         AuditStream stream = row.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(row.initiative());
         TrailEntry entry = TrailEntry.of(stream, "task.submitted")
                 .with("task", row.id())
@@ -87,10 +87,7 @@ public class CompleteTask {
         if (row.project() != null) {
             entry = entry.with("project", row.project().toString());
         }
-        if (row.seat() == null) {
-            entry = entry.with("data", accepted.data());
-        }
-        trail.record(entry);
+        return row.seat() == null ? entry.with("data", accepted.data()) : entry;
     }
 
     private void mustBeOpenFor(UUID person, TaskRow row) {

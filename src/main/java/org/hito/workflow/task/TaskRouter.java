@@ -25,10 +25,15 @@ import org.springframework.stereotype.Component;
 class TaskRouter {
 
     static final String SEAT = "seat";
+    private static final String REQUESTER = "requester";
+
+    /** The holder of a task that nobody may do yet. */
+    private static final UUID NOBODY = new UUID(0, 0);
 
     record Route(Routing routing, List<String> audience) {}
 
     private final Map<String, TaskScopes> modules = new HashMap<>();
+    private final TaskScopes ownProcesses;
     private final Assignees assignees;
     private final AudienceMembers members;
     private final Initiatives initiatives;
@@ -41,6 +46,7 @@ class TaskRouter {
             Initiatives initiatives,
             People people) {
         scopes.forEach(it -> it.processes().forEach(process -> modules.put(process, it)));
+        this.ownProcesses = new OwnProcessScopes(scopes);
         this.assignees = assignees;
         this.members = members;
         this.initiatives = initiatives;
@@ -48,7 +54,7 @@ class TaskRouter {
     }
 
     TaskScopes module(String process) {
-        return Objects.requireNonNull(modules.get(process), () -> "No module handles the tasks of process " + process);
+        return modules.getOrDefault(process, ownProcesses);
     }
 
     Route route(
@@ -62,12 +68,13 @@ class TaskRouter {
         if (!instead.isEmpty()) {
             return new Route(Routing.STANDARD, instead);
         }
+        if (scope.requester() != null) {
+            return inRequest(assignment, scope, scope.requester());
+        }
         boolean standard =
                 assignment.includesDirector() && scope.holders().keySet().containsAll(assignment.groups());
         if (!standard && TaskAssignment.isExtensible(process)) {
-            List<String> keys = assignment.person().isEmpty()
-                    ? keys(assignment.groups(), scope)
-                    : named(assignees.person(assignment.person()).stream()).toList();
+            List<String> keys = drawn(assignment, scope);
             return holders(keys).isEmpty() ? fallback(scope) : new Route(Routing.CUSTOM, keys);
         }
         List<String> keys = new ArrayList<>();
@@ -91,12 +98,49 @@ class TaskRouter {
         return keys.isEmpty() && seat == null ? fallback(scope) : new Route(Routing.STANDARD, keys);
     }
 
+    private List<String> drawn(TaskAssignment assignment, TaskScope scope) {
+        return assignment.person().isEmpty()
+                ? keys(assignment.groups(), scope)
+                : named(assignees.person(assignment.person()).stream()).toList();
+    }
+
+    /**
+     * Names the holders one by one, so that the requester is left out of every step but their own. A step that nobody
+     * else holds goes to the director, the chair or the rest of the team, in this order.
+     */
+    private Route inRequest(TaskAssignment assignment, TaskScope scope, UUID requester) {
+        List<String> drawn = assignment.person().isEmpty() && assignment.groups().contains(REQUESTER)
+                ? named(holders(drawn(assignment, scope)).stream()).toList()
+                : others(drawn(assignment, scope), requester);
+        if (!drawn.isEmpty()) {
+            return new Route(Routing.CUSTOM, drawn);
+        }
+        List<String> director = others(fallback(scope).audience(), requester);
+        if (!director.isEmpty()) {
+            return new Route(Routing.FALLBACK, director);
+        }
+        return new Route(
+                Routing.CUSTOM,
+                Stream.of(List.of("chair"), List.of("professional", "secretary"))
+                        .map(roles -> others(keys(roles, scope), requester))
+                        .filter(it -> !it.isEmpty())
+                        .findFirst()
+                        .orElseGet(() -> named(Stream.of(NOBODY)).toList()));
+    }
+
+    private List<String> others(List<String> keys, UUID requester) {
+        return named(holders(keys).stream().filter(it -> !it.equals(requester))).toList();
+    }
+
     /** Unknown names are left out. A group is expanded to its members, so that reading an inbox needs no further query. */
     List<String> keys(List<String> rolesAndGroups, TaskScope scope) {
         return rolesAndGroups.stream().flatMap(it -> keys(it, scope)).distinct().toList();
     }
 
     private Stream<String> keys(String name, TaskScope scope) {
+        if (name.equals(REQUESTER)) {
+            return named(Stream.ofNullable(scope.requester()));
+        }
         if (!TaskAssignment.ROLES.contains(name)) {
             return named(assignees.members(name).stream());
         }

@@ -7,18 +7,29 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What tasks of a process belong to.
+ * What the tasks of a process belong to.
  *
  * @param due when they should be done, or null
- * @param holders what stands behind the {@code @} of a role: initiative for director, body for chair
- * @param sitting who alone does the task of a seat, by seat; a seat that is not named is its holder's of the day
+ * @param holders the id after the {@code @} of each role: the initiative for the director, the council for the chair
+ * @param sitting who alone does the task of a seat, by seat; a seat that is not named goes to its current holder
+ * @param requester who made the request that the process runs, or null. This person holds only the steps of the requester
  */
 public record TaskScope(
         @Nullable UUID initiative,
         @Nullable UUID project,
         @Nullable Instant due,
         Map<String, UUID> holders,
-        Map<UUID, List<UUID>> sitting) {
+        Map<UUID, List<UUID>> sitting,
+        @Nullable UUID requester) {
+
+    public TaskScope(
+            @Nullable UUID initiative,
+            @Nullable UUID project,
+            @Nullable Instant due,
+            Map<String, UUID> holders,
+            Map<UUID, List<UUID>> sitting) {
+        this(initiative, project, due, holders, sitting, null);
+    }
 
     public TaskScope(
             @Nullable UUID initiative, @Nullable UUID project, @Nullable Instant due, Map<String, UUID> holders) {

@@ -11,6 +11,11 @@ public interface TaskScopes {
     /** Process ids that it answers for. */
     Set<String> processes();
 
+    /** Whether the tasks of a chamber's own process with this business key belong to this module. */
+    default boolean handlesOwnProcess(String businessKey) {
+        return false;
+    }
+
     TaskScope scope(String process, String businessKey);
 
     /** The process whose due date and dossier a new task shares. For a step between two phases, it is one of the phases. */

@@ -12,6 +12,11 @@ public interface TaskSubjects {
 
     Set<String> processes();
 
+    /** Override it for the chamber's own processes, whose ids no module knows. */
+    default boolean covers(String process) {
+        return processes().contains(process);
+    }
+
     /** By business key. */
     Map<String, String> subjects(Collection<String> businessKeys);
 

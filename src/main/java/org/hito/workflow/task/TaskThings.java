@@ -164,7 +164,7 @@ public class TaskThings {
         Map<String, String> all = new HashMap<>();
         subjects.obtain().forEach(teller -> {
             List<TaskRow> its = rows.stream()
-                    .filter(row -> teller.processes().contains(row.process()))
+                    .filter(row -> teller.covers(row.process()))
                     .toList();
             if (!its.isEmpty()) {
                 all.putAll(teller.ofTasks(its));

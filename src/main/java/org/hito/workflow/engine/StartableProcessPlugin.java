@@ -1,0 +1,58 @@
+package org.hito.workflow.engine;
+
+import org.camunda.bpm.engine.delegate.ExecutionListener;
+import org.camunda.bpm.engine.impl.bpmn.helper.BpmnProperties;
+import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
+import org.camunda.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
+import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
+import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
+import org.camunda.bpm.engine.impl.util.xml.Element;
+import org.camunda.bpm.engine.spring.SpringProcessEngineConfiguration;
+import org.camunda.bpm.spring.boot.starter.configuration.Ordering;
+import org.camunda.bpm.spring.boot.starter.configuration.impl.AbstractCamundaConfiguration;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/** Publishes {@link StartableProcess.Ended} when a process that has starter groups ends. */
+@Component
+@Order(Ordering.DEFAULT_ORDER + 4)
+class StartableProcessPlugin extends AbstractCamundaConfiguration {
+
+    /** No form field or table result can have this name. */
+    private static final String LAST_END = "hito.lastEndEvent";
+
+    private final ApplicationEventPublisher events;
+
+    StartableProcessPlugin(ApplicationEventPublisher events) {
+        this.events = events;
+    }
+
+    @Override
+    public void preInit(SpringProcessEngineConfiguration engine) {
+        ParseListeners.add(engine, new AbstractBpmnParseListener() {
+            @Override
+            public void parseProcess(Element element, ProcessDefinitionEntity process) {
+                if (!process.getCandidateStarterGroupIdExpressions().isEmpty()) {
+                    // Hito checks the starters itself, so the engine must not store them.
+                    process.getCandidateStarterGroupIdExpressions().clear();
+                    rememberEndEvents(process);
+                    ExecutionListener ended = execution -> events.publishEvent(new StartableProcess.Ended(
+                            execution.getProcessBusinessKey(), (String) execution.getVariable(LAST_END)));
+                    process.addListener(ExecutionListener.EVENTNAME_END, ended);
+                }
+            }
+        });
+    }
+
+    private static void rememberEndEvents(ScopeImpl scope) {
+        for (ActivityImpl activity : scope.getActivities()) {
+            String type = String.valueOf(activity.getProperties().get(BpmnProperties.TYPE));
+            if (type.endsWith("EndEvent") && activity.getName() != null) {
+                ExecutionListener reached = execution -> execution.setVariable(LAST_END, activity.getId());
+                activity.addListener(ExecutionListener.EVENTNAME_START, reached);
+            }
+            rememberEndEvents(activity);
+        }
+    }
+}

@@ -1,0 +1,30 @@
+package org.hito.workflow.task;
+
+import java.util.List;
+import java.util.Set;
+
+/** Finds the module of a chamber's own process. No module knows its id, so the business key decides. */
+record OwnProcessScopes(List<TaskScopes> modules) implements TaskScopes {
+
+    @Override
+    public Set<String> processes() {
+        return Set.of();
+    }
+
+    @Override
+    public TaskScope scope(String process, String businessKey) {
+        return module(process, businessKey).scope(process, businessKey);
+    }
+
+    @Override
+    public String partOf(String process, String businessKey) {
+        return module(process, businessKey).partOf(process, businessKey);
+    }
+
+    private TaskScopes module(String process, String businessKey) {
+        return modules.stream()
+                .filter(it -> it.handlesOwnProcess(businessKey))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("No module handles the tasks of process " + process));
+    }
+}

@@ -1,0 +1,89 @@
+package org.hito.workflow.task;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.Trail;
+import org.hito.platform.CurrentActor;
+import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.engine.StartableProcess;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+import tools.jackson.databind.node.JsonNodeFactory;
+
+/**
+ * Starts a chamber's own process with its start form. The form is stored as a completed task, so that conditions, the
+ * audit log and proofs treat its answers like all others.
+ */
+@Component
+public class StartForms {
+
+    private final TaskTable table;
+    private final TaskForms forms;
+    private final DeployedForms deployed;
+    private final Processes processes;
+    private final JdbcClient jdbc;
+    private final Trail trail;
+    private final CurrentActor actor;
+    private final Clock clock;
+
+    StartForms(TaskTable table, TaskForms forms, DeployedForms deployed, Processes processes, JdbcClient jdbc, Trail trail, CurrentActor actor, Clock clock) {
+        this.table = table;
+        this.forms = forms;
+        this.deployed = deployed;
+        this.processes = processes;
+        this.jdbc = jdbc;
+        this.trail = trail;
+        this.actor = actor;
+        this.clock = clock;
+    }
+
+    public TaskForms.Handed blank(StartableProcess process, UUID initiative) {
+        return forms.again(
+                deployed.of(process.definition(), process.form()),
+                FormPrefill.NONE,
+                JsonNodeFactory.instance.objectNode(),
+                new Topic(initiative, null).choosing(process.key()));
+    }
+
+    @Transactional(propagation = Propagation.MANDATORY)
+    public void start(StartableProcess process, String businessKey, UUID initiative, FormInput validated) {
+        UUID person = actor.person();
+        Instant now = clock.instant().truncatedTo(ChronoUnit.MICROS);
+        // The first gateway reads the answers, so they are stored before the instance has an id.
+        TaskRow row = new TaskRow(
+                UUID.randomUUID().toString(),
+                process.key(),
+                process.definition(),
+                "",
+                businessKey,
+                process.startEvent(),
+                process.form(),
+                initiative,
+                null,
+                null,
+                null,
+                now,
+                null,
+                TaskRow.State.OPEN,
+                false,
+                null,
+                null,
+                TaskRow.Routing.STANDARD,
+                null,
+                process.key());
+        table.insert(row, List.of(Audience.key(Audience.NAMED, person)));
+        table.done(row.id(), person, now, UUID.randomUUID(), validated.form().form(), validated.data().toString());
+        trail.record(CompleteTask.entry(row, validated.form(), validated.accepted(), now));
+        processes.start(process.key(), businessKey, Map.of("initiativeId", initiative.toString()));
+        jdbc.sql("UPDATE inbox_task SET process_instance = ? WHERE id = ?")
+                .params(processes.node(process.key(), businessKey).orElseThrow().id(), row.id())
+                .update();
+    }
+}
