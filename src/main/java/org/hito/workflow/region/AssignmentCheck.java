@@ -149,6 +149,7 @@ public final class AssignmentCheck {
             BiConsumer<String, List<String>> checkGroups = (element, names) -> names.stream()
                     .filter(it -> !TaskAssignment.ROLES.contains(it) && !groupExists.test(it))
                     .forEach(it -> notices.add(ModelFault.notice(file, element, "group-unknown", it)));
+            RequestModel.of(model).ifPresent(it -> checkGroups.accept(ModelFiles.id(file), it.starters()));
             for (UserTask task : model.getModelElementsByType(UserTask.class)) {
                 TaskAssignment assignment = TaskAssignment.of(task);
                 if (assignment.person().isEmpty()) {

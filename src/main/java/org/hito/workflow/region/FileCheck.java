@@ -1,8 +1,10 @@
 package org.hito.workflow.region;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Checks that each of a chamber's new files has a unique name and that a process uses it. */
@@ -28,9 +30,15 @@ final class FileCheck {
             if (!twins.isEmpty()) {
                 faults.add(ModelFault.error(file, "", "name-taken", twins.get(0)));
             } else if (name.endsWith(".form") && !models.contains("formRef" + reference)
-                    || name.endsWith(".bpmn") && !models.contains("calledElement" + reference)) {
+                    || name.endsWith(".bpmn") && !models.contains("calledElement" + reference) && !isRequest(file, all.get(file))) {
                 faults.add(ModelFault.notice(file, "", "file-unused"));
             }
         }
+    }
+
+    private static boolean isRequest(String file, byte[] content) {
+        return Optional.ofNullable(ProcessCheck.read(file, content, new ArrayList<>()))
+                .flatMap(RequestModel::of)
+                .isPresent();
     }
 }

@@ -127,6 +127,11 @@ final class FlowIndex {
         return seen;
     }
 
+    /** Like {@link #after}, without the branches that non-interrupting events start. */
+    Set<String> mainFlowAfter(String id) {
+        return after(id, it -> Graph.startsSideBranch(it.element()));
+    }
+
     private Stream<String> successors(Node node) {
         Stream<String> next = node.element() instanceof SubProcess
                 ? starts(node.id()).stream()

@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.Task;
-import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.form.FormField;
 import org.hito.workflow.region.OwnVariables.Kind;
 import org.hito.workflow.region.OwnVariables.Variable;
@@ -28,6 +28,7 @@ final class LogicCheck {
             "mustMet", Kind.BOOLEAN,
             "flagged", Kind.BOOLEAN,
             "eligible", Kind.BOOLEAN,
+            "councilApproved", Kind.BOOLEAN,
             "resolution", Kind.TEXT,
             "gateOutcome", Kind.TEXT);
 
@@ -45,7 +46,7 @@ final class LogicCheck {
     }
 
     void check(String file, BpmnModelInstance model, OwnVariables own) {
-        model.getModelElementsByType(UserTask.class).forEach(it -> answers(file, it, own));
+        ModelFiles.withForms(model).forEach(it -> answers(file, it, own));
         model.getModelElementsByType(BusinessRuleTask.class).forEach(it -> ruleTask(file, it, own));
         new ExternalTaskCheck(file, own, TABLE_INPUTS.keySet(), faults).check(model);
         for (String name : own.names()) {
@@ -69,7 +70,7 @@ final class LogicCheck {
         }
     }
 
-    private void answers(String file, UserTask task, OwnVariables own) {
+    private void answers(String file, FlowNode task, OwnVariables own) {
         for (String key : keys(file, task, all)) {
             if (!own.isRead(key) || own.names().contains(key)) {
                 continue;
@@ -86,7 +87,7 @@ final class LogicCheck {
         }
     }
 
-    private static List<String> keys(String file, UserTask task, Map<String, byte[]> files) {
+    private static List<String> keys(String file, FlowNode task, Map<String, byte[]> files) {
         return FormField.flatten(OwnVariables.fields(file, task, files)).stream()
                 .map(FormField::key)
                 .toList();

@@ -60,6 +60,8 @@ final class MethodCheck {
     static void checkAdded(String file, BpmnModelInstance model, List<ModelFault> faults) {
         if (file.contains("/" + PHASE)) {
             faults.add(ModelFault.error(file, "", "four-phases", LIFE));
+        } else if (RequestModel.of(model).isPresent()) {
+            return;
         } else if (!model.getModelElementsByType(UserTask.class).isEmpty()) {
             faults.add(ModelFault.error(file, "", "own-process"));
         } else if (!model.getModelElementsByType(CallActivity.class).isEmpty()) {

@@ -1,6 +1,13 @@
 package org.hito.workflow.region;
 
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.StartEvent;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.springframework.util.StringUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -31,5 +38,24 @@ public final class ModelFiles {
         } catch (JacksonException malformed) {
             return Optional.empty();
         }
+    }
+
+    /** The id of the form of a user task or start event. Empty if it has none. */
+    static String formRef(FlowNode node) {
+        return Objects.toString(node.getAttributeValueNs(BpmnModelConstants.CAMUNDA_NS, "formRef"), "");
+    }
+
+    /** The path of an element's form, which is in the folder of the same name as that of its process. */
+    static String formPath(String processFile, FlowNode node) {
+        return processFile.replaceFirst("^bpmn/(.*)/.*$", "forms/$1/") + formRef(node) + ".form";
+    }
+
+    /** The user tasks of a process, and the start event of a request. */
+    static List<FlowNode> withForms(BpmnModelInstance model) {
+        boolean request = RequestModel.of(model).isPresent();
+        return model.getModelElementsByType(FlowNode.class).stream()
+                .filter(it -> it instanceof UserTask
+                        || request && it instanceof StartEvent && !formRef(it).isEmpty())
+                .toList();
     }
 }

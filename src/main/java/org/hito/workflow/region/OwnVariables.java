@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
 import org.camunda.bpm.model.bpmn.instance.ConditionExpression;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.form.FieldType;
@@ -69,7 +70,8 @@ public final class OwnVariables {
     private final Map<String, List<Variable>> byForm = new LinkedHashMap<>();
 
     private OwnVariables(BpmnModelInstance model, Set<String> hitoVariables) {
-        this.hitoVariables = hitoVariables;
+        this.hitoVariables = new HashSet<>(hitoVariables);
+        RequestModel.of(model).ifPresent(it -> this.hitoVariables.add(RequestModel.APPROVED));
         this.read = new HashSet<>(namesInConditions(model));
     }
 
@@ -86,9 +88,9 @@ public final class OwnVariables {
                 .filter(ExternalStep::isExternal)
                 .forEach(it -> own.externalSteps.put(it.getId(), ExternalStep.of(it)));
         own.externalSteps.values().forEach(it -> own.read.addAll(it.reads()));
-        for (UserTask task : model.getModelElementsByType(UserTask.class)) {
+        for (FlowNode task : ModelFiles.withForms(model)) {
             // A task for several people, such as a ballot, has no single answer.
-            if (task.getLoopCharacteristics() == null) {
+            if (!(task instanceof UserTask step && step.getLoopCharacteristics() != null)) {
                 own.addAnswers(task, fields(file, task, allFiles));
             }
         }
@@ -196,8 +198,8 @@ public final class OwnVariables {
     }
 
     /** The editable top-level fields of a task's form. */
-    static List<FormField> fields(String file, UserTask task, Map<String, byte[]> files) {
-        String path = file.replaceFirst("^bpmn/(.*)/.*$", "forms/$1/") + task.getCamundaFormRef() + ".form";
+    static List<FormField> fields(String file, FlowNode task, Map<String, byte[]> files) {
+        String path = ModelFiles.formPath(file, task);
         byte[] content = files.get(path);
         try {
             return content == null
@@ -280,13 +282,13 @@ public final class OwnVariables {
                         .orElse(Kind.NUMBER);
     }
 
-    private void addAnswers(UserTask task, List<FormField> fields) {
+    private void addAnswers(FlowNode task, List<FormField> fields) {
         List<Variable> answers = answersIn(fields, false)
                 .filter(it -> isRead(it.name()) && isFree(it.name()))
                 .toList();
         if (!answers.isEmpty()) {
             byElement.put(task.getId(), answers);
-            byForm.put(task.getCamundaFormRef(), answers);
+            byForm.put(ModelFiles.formRef(task), answers);
         }
     }
 

@@ -1,6 +1,7 @@
 package org.hito.workflow.region;
 
 import java.io.ByteArrayInputStream;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -55,7 +56,10 @@ final class ProcessCheck {
 
     void check(BpmnModelInstance model, OwnVariables own) {
         process(model);
-        AllowList.check(file, model, words, own.names(), faults);
+        Set<String> readable = new HashSet<>(own.names());
+        RequestModel.of(model).ifPresent(it -> readable.add(RequestModel.APPROVED));
+        AllowList.check(file, model, words, readable, faults);
+        ModelFiles.withForms(model).forEach(this::form);
         model.getModelElementsByType(UserTask.class).forEach(this::userTask);
         model.getModelElementsByType(ServiceTask.class).forEach(this::serviceTask);
         model.getModelElementsByType(CallActivity.class).forEach(this::call);
@@ -90,16 +94,18 @@ final class ProcessCheck {
         }
     }
 
-    private void userTask(UserTask task) {
-        String form = attribute(task, "formRef");
-        String place = file.replaceFirst("^bpmn/(.*)/.*$", "forms/$1/") + form + ".form";
-        if (!form.equals(ANY_FORM) && !there.test(place)) {
+    private void form(FlowNode task) {
+        String place = ModelFiles.formPath(file, task);
+        if (!ModelFiles.formRef(task).equals(ANY_FORM) && !there.test(place)) {
             refuse(task, "form-missing", place);
         }
         if (!attribute(task, "formRefBinding").equals("deployment")) {
             refuse(task, "form-binding");
         }
 
+        }
+
+    private void userTask(UserTask task) {
         if (task.getDocumentations().stream().allMatch(it -> it.getTextContent().isBlank())) {
             refuse(task, "help-missing");
         }
@@ -116,6 +122,9 @@ final class ProcessCheck {
     }
 
     private void call(CallActivity call) {
+        if (RequestModel.isVote(call)) {
+            return;
+        }
         String called = String.valueOf(call.getCalledElement());
         String last = "/" + called + ".bpmn";
         if (!there.test(last)) {

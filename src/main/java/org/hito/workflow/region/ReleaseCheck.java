@@ -56,7 +56,7 @@ final class ReleaseCheck {
             }
         }
         String folder = file.substring(0, file.lastIndexOf('/') + 1);
-        if (!folder.equals("i18n/") && shipped.keySet().stream().noneMatch(it -> it.startsWith(folder))) {
+        if (!folder.equals("i18n/") && !folder.endsWith("/" + RequestModel.FOLDER + "/") && shipped.keySet().stream().noneMatch(it -> it.startsWith(folder))) {
             faults.add(ModelFault.error(file, "", "folder-unknown"));
         }
     }
@@ -65,6 +65,7 @@ final class ReleaseCheck {
         OwnVariables own = OwnVariables.of(file, model, all, vocabulary.variables());
         new ProcessCheck(file, vocabulary, it -> contains(all, it), faults).check(model, own);
         logic.check(file, model, own);
+        new RequestCheck(file, shipped.keySet(), faults).check(model);
         AssignmentCheck.checkFixedSteps(file, model, shipped.get(file), faults);
         if (!has(file, "start") && !has(file, "process-id")) {
             MethodCheck.check(file, model, faults);
@@ -77,7 +78,7 @@ final class ReleaseCheck {
         }
         if (!hasError(file)) {
             // The simulation ignores unsupported elements, so it may be wrong about a folder that has some.
-            boolean certain = !has(file, "unsupported") && shipped.containsKey(file);
+            boolean certain = !has(file, "unsupported") && (shipped.containsKey(file) || RequestModel.of(model).isPresent());
             SimulationCheck.faults(file, model, shipped, all).forEach(it -> faults.add(certain ? it : it.asWarning()));
         }
     }

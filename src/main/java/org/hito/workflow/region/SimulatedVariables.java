@@ -137,7 +137,7 @@ final class SimulatedVariables {
 
     private static Map<String, List<Optional<Object>>> setByHito(FlowNode node) {
         Map<String, List<Optional<Object>>> results = present(StepResults.ALL.of(node));
-        if (!(node instanceof CallActivity)) {
+        if (!(node instanceof CallActivity) || RequestModel.isVote(node)) {
             return results;
         }
         Map<String, List<Optional<Object>>> mapped = new TreeMap<>();

@@ -35,6 +35,7 @@ final class Simulation {
     /**
      * @param visited the ids of the elements and flows that a token has passed
      * @param waits the other elements at which a token rests, each with the standard step before it
+     * @param concurrent the pairs of elements that can have a token at the same time, in both orders
      * @param endless an element from which the process cannot end, unless an event subprocess cancels it
      */
     record Report(
@@ -42,6 +43,7 @@ final class Simulation {
             Set<String> visited,
             Set<Succession> successions,
             Set<Succession> waits,
+            Set<List<String>> concurrent,
             Optional<String> endless) {}
 
     private final String file;
@@ -77,7 +79,7 @@ final class Simulation {
                 break;
             }
         }
-        return new Report(faults, visited, successions, waits, endless());
+        return new Report(faults, visited, successions, waits, concurrent(), endless());
     }
 
     /** Forgets the variables that nothing reads any more, so that paths merge again. Returns the state's predecessors. */
@@ -231,6 +233,16 @@ final class Simulation {
     private Stream<Marking> fail(ModelFault fault) {
         faults.add(fault);
         return Stream.empty();
+    }
+
+    private Set<List<String>> concurrent() {
+        Set<List<String>> pairs = new LinkedHashSet<>();
+        predecessors.keySet().stream().map(Marking::tokens).distinct().forEach(tokens -> {
+            for (String first : tokens) {
+                tokens.stream().filter(it -> !it.equals(first)).forEach(it -> pairs.add(List.of(first, it)));
+            }
+        });
+        return pairs;
     }
 
     private Optional<String> endless() {

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.EventBasedGateway;
 import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.hito.workflow.region.FlowIndex.Flow;
@@ -39,7 +40,9 @@ final class SimulationCheck {
                 ? Bpmn.readModelFromStream(new ByteArrayInputStream(shipped.get(file)))
                 : Bpmn.createExecutableProcess().startEvent().endEvent().done();
         StandardSteps steps = new StandardSteps(file, standard, shipped.keySet());
-        check.compare(check.run(model, steps, all), check.run(standard, steps, Map.of()));
+        Run changed = check.run(model, steps, all);
+        check.compare(changed, check.run(standard, steps, Map.of()));
+        RequestModel.of(model).ifPresent(it -> check.oneOutcome(changed));
         return List.copyOf(check.faults);
     }
 
@@ -82,6 +85,26 @@ final class SimulationCheck {
                     .findFirst()
                     .ifPresent(it -> wrongOrder(it, standard));
         }
+    }
+
+    /** A request has one outcome, and asks the council one question at a time. */
+    private void oneOutcome(Run request) {
+        FlowIndex index = request.index();
+        for (List<String> pair : request.report().concurrent()) {
+            Node first = index.node(pair.get(0));
+            Node second = index.node(pair.get(1));
+            if (isOutcome(first)
+                    && Stream.concat(Stream.of(second.id()), index.mainFlowAfter(second.id()).stream())
+                            .anyMatch(it -> !it.equals(first.id()) && isOutcome(index.node(it)))) {
+                faults.add(ModelFault.error(file, first.id(), "request-outcomes"));
+            } else if (RequestModel.isVote(first.element()) && RequestModel.isVote(second.element())) {
+                faults.add(ModelFault.error(file, first.id(), "vote-parallel"));
+            }
+        }
+    }
+
+    private static boolean isOutcome(Node node) {
+        return node.element() instanceof EndEvent && node.scope().equals(FlowIndex.PROCESS);
     }
 
     /** A review may send the team back to secure the resources again. */

@@ -63,7 +63,7 @@ final class StandardSteps {
 
     private boolean isStandard(FlowNode node) {
         String behaviour = behaviour(node);
-        if (free.contains(behaviour)
+        if (free.contains(behaviour) || RequestModel.isVote(node)
                 || behaviour.equals(Vocabulary.REMINDER)
                 || node instanceof ServiceTask task && ReminderTask.borrowsDelegate(task)) {
             return false;

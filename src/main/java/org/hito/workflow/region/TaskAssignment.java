@@ -24,7 +24,7 @@ public record TaskAssignment(String form, List<String> groups, String person, St
 
     /** The role names that Hito defines. No group may have one as its key. */
     public static final Set<String> ROLES =
-            Set.of("director", "professional", "secretary", "chair", "group", "owner", "seat", "adviser");
+            Set.of("director", "professional", "secretary", "chair", "group", "owner", "seat", "adviser", RequestModel.REQUESTER);
 
     private static final Set<String> EXTENSIBLE = Set.of(
             "initiative-lifecycle",
@@ -37,6 +37,24 @@ public record TaskAssignment(String form, List<String> groups, String person, St
             "project-gating",
             "project-stage",
             "project-gate");
+
+    /** The other standard processes. Hito's rules set their steps, holders and dates. */
+    private static final Set<String> FIXED = Set.of(
+            "advisory-opinion",
+            "agreed-task",
+            "audit-finding",
+            "coming-end",
+            "commitment-check",
+            "condition-follow-up",
+            "council-approval",
+            "council-session",
+            "encounter",
+            "firm-call",
+            "firm-enrolment",
+            "indicator-measurement",
+            "milestone-reopening",
+            "page-approval",
+            RequestModel.VOTE);
 
     private static final Pattern DAYS = Pattern.compile("P(\\d{1,3})D");
 
@@ -66,11 +84,19 @@ public record TaskAssignment(String form, List<String> groups, String person, St
 
     /** Whether a chamber may add steps to this process, and give steps to its own groups and people. */
     public static boolean isExtensible(String process) {
-        return EXTENSIBLE.contains(process);
+        return !FIXED.contains(process);
+    }
+
+    /** Whether the process is the chamber's own: a request, or a process that another one calls. */
+    public static boolean isOwn(String process) {
+        return !FIXED.contains(process) && !EXTENSIBLE.contains(process);
     }
 
     /** The roles that somebody can hold in an {@linkplain #isExtensible extensible} process. */
     public static List<String> rolesIn(String process) {
+        if (isOwn(process)) {
+            return List.of("director", "professional", "secretary", "chair", RequestModel.REQUESTER);
+        }
         return process.startsWith("project-")
                 ? List.of("director", "professional", "secretary", "chair", "group")
                 : List.of("director", "professional", "secretary", "chair");

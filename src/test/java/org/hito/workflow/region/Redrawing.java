@@ -8,8 +8,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
 import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.CatchEvent;
 import org.camunda.bpm.model.bpmn.instance.ConditionExpression;
 import org.camunda.bpm.model.bpmn.instance.Documentation;
@@ -43,8 +45,24 @@ final class Redrawing {
 
     /** @param path such as {@code creation/phase-strategy} */
     Redrawing(String path) {
+        this(path, new String(ShippedModels.files().get("bpmn/" + path + ".bpmn"), UTF_8));
+    }
+
+    /** A process of the chamber's own that leads from "Start" to "End". */
+    static Redrawing blank(String path) {
+        return new Redrawing(
+                path,
+                Bpmn.convertToString(Bpmn.createExecutableProcess(ModelFiles.id(path))
+                        .name("Proceso propio")
+                        .startEvent("Start")
+                        .endEvent("End")
+                        .name("Fin")
+                        .done()));
+    }
+
+    private Redrawing(String path, String original) {
         file = "bpmn/" + path + ".bpmn";
-        String xml = new String(ShippedModels.files().get(file), UTF_8)
+        String xml = original
                 .replaceAll("(?s)<(bpmndi:BPMNDiagram|bpmn:laneSet)\\b.*?</\\1>", "");
         model = Bpmn.readModelFromStream(new ByteArrayInputStream(xml.getBytes(UTF_8)));
         process = model.getModelElementsByType(Process.class).iterator().next();
@@ -79,13 +97,23 @@ final class Redrawing {
     /** A step with its own form. For the form "ask", the answers are askTicked, askAmount and askRisk. */
     UserTask step(String form) {
         UserTask task = documented(add(UserTask.class));
-        task.setCamundaFormRef(form);
-        task.setCamundaFormRefBinding("deployment");
+        form(task, form);
         task.setCamundaCandidateGroups("director");
+        return task;
+    }
+
+    CallActivity call(String called) {
+        CallActivity call = add(CallActivity.class);
+        call.setCalledElement(called);
+        return call;
+    }
+
+    void form(FlowNode node, String form) {
+        node.setAttributeValueNs(BpmnModelConstants.CAMUNDA_NS, "formRef", form);
+        node.setAttributeValueNs(BpmnModelConstants.CAMUNDA_NS, "formRefBinding", "deployment");
         files.put(
                 "forms/" + file.split("/", -1)[1] + "/" + form + ".form",
                 FORM.formatted(form).getBytes(UTF_8));
-        return task;
     }
 
     ServiceTask service(String delegate) {

@@ -1,0 +1,125 @@
+package org.hito.workflow.region;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
+import org.camunda.bpm.model.bpmn.instance.EndEvent;
+import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
+import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
+import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
+import org.hito.workflow.engine.ShippedModels;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RequestCheckTest {
+
+    private final Redrawing request = Redrawing.blank("requests/trip");
+
+    @BeforeEach
+    void draw() {
+        request.process().setCamundaCandidateStarterGroups("professional,secretary");
+        request.form(request.node("Start"), "ask");
+    }
+
+    @Test
+    void a_request_reads_its_start_form_and_the_vote_and_can_be_sent_back() {
+        ExclusiveGateway limit = request.add(ExclusiveGateway.class);
+        request.otherwise(request.insert(request.after("Start"), limit));
+        CallActivity vote = request.call("request-vote");
+        request.when(request.connect(limit, vote), "askAmount > 5000000");
+        ExclusiveGateway approved = request.add(ExclusiveGateway.class);
+        request.connect(vote, approved);
+        request.when(request.connect(approved, request.add(EndEvent.class)), "councilApproved");
+        UserTask again = request.step("ask");
+        again.setCamundaCandidateGroups("requester");
+        request.otherwise(request.connect(approved, again));
+        request.connect(again, limit);
+        ServiceTask reminder = request.service("${remindDelegate}");
+        request.connect(request.timerOn(again, false), reminder);
+        request.connect(reminder, request.add(EndEvent.class));
+
+        assertThat(new RegionModels(ShippedModels.files(), request.files()).faults())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "chair", "director,requester"})
+    void only_team_roles_and_groups_start_a_request(String starters) {
+        request.process().setCamundaCandidateStarterGroups(starters);
+
+        assertThat(errors()).containsExactly("request-starters");
+    }
+
+    @Test
+    void a_request_needs_a_start_form_and_named_outcomes() {
+        request.node("Start").removeAttributeNs(BpmnModelConstants.CAMUNDA_NS, "formRef");
+        request.node("End").setName(" ");
+
+        assertThat(errors()).containsExactlyInAnyOrder("request-form", "request-outcome");
+    }
+
+    @Test
+    void a_request_uses_none_of_the_standard_steps() {
+        request.insert(request.after("Start"), request.service("${compileDossierDelegate}"));
+        request.insert(request.after("Start"), request.call("council-approval"));
+
+        assertThat(errors()).contains("request-standard-step", "request-call");
+    }
+
+    @Test
+    void the_result_of_a_vote_cannot_be_read_before_it() {
+        request.when(request.after("Start"), "councilApproved");
+
+        assertThat(errors()).containsExactly("variable-unset");
+    }
+
+    @Test
+    void a_vote_has_a_question_and_no_mapping_and_is_never_cancelled() {
+        CallActivity vote = request.call("request-vote");
+        request.insert(request.after("Start"), vote);
+        vote.builder().name("").camundaIn("a", "b");
+        request.connect(request.timerOn(vote, true), request.node("End"));
+
+        assertThat(errors()).containsExactlyInAnyOrder("vote-question", "vote-mapping", "vote-interrupted");
+    }
+
+    @Test
+    void parallel_branches_cannot_have_different_outcomes() {
+        ParallelGateway split = request.add(ParallelGateway.class);
+        request.insert(request.after("Start"), split);
+        request.insert(request.connect(split, request.add(EndEvent.class)), request.step("review"));
+
+        assertThat(errors()).containsOnly("request-outcomes");
+    }
+
+    @Test
+    void only_a_request_asks_the_council_this_way() {
+        Redrawing phase = new Redrawing("creation/phase-strategy");
+        phase.insert(phase.after("UserTask_MapCluster"), phase.call("request-vote"));
+        phase.process().setCamundaCandidateStarterGroups("director");
+
+        assertThat(phase.faults())
+                .extracting(ModelFault::key)
+                .containsExactlyInAnyOrder("vote-outside-request", "not-a-request");
+    }
+
+    @Test
+    void no_standard_process_counts_as_the_chambers_own() {
+        assertThat(ShippedModels.files().keySet())
+                .filteredOn(it -> it.endsWith(".bpmn"))
+                .isNotEmpty()
+                .noneMatch(it -> TaskAssignment.isOwn(ModelFiles.id(it)));
+    }
+
+    private List<String> errors() {
+        return request.faults().stream()
+                .filter(it -> !it.warning())
+                .map(ModelFault::key)
+                .toList();
+    }
+}
