@@ -1,6 +1,8 @@
 import NavigatedViewer from "bpmn-js/lib/NavigatedViewer";
 import { write } from "./diagram-notes.js";
 
+const COLOURS = { defaultFillColor: "var(--surface)", defaultStrokeColor: "var(--ink-2)", defaultLabelColor: "var(--ink)" };
+
 const shown = new WeakSet();
 document.addEventListener("htmx:load", showAll);
 showAll();
@@ -22,7 +24,7 @@ async function show(place) {
     if (!answer.ok) {
       throw new Error(String(answer.status));
     }
-    const viewer = new NavigatedViewer({ container, textRenderer: await ownFont(container) });
+    const viewer = new NavigatedViewer({ container, bpmnRenderer: COLOURS, textRenderer: await ownFont(container) });
     await viewer.importXML(await answer.text());
     wait.remove();
     mark(viewer, place);
