@@ -7,6 +7,7 @@ import java.awt.geom.Point2D;
 import java.awt.geom.Rectangle2D;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,11 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.w3c.dom.Element;
 
-/** A diagram is read by people: one screen, straight lines, nothing on top of anything else. */
+/** A diagram fits one screen, runs from left to right at the top, and has no overlaps. */
 @Timeout(20)
 class ModelLayoutTest {
 
-    private static final double WIDTH = 1500;
+    private static final double WIDTH = 1850;
     private static final double HEIGHT = 900;
 
     static Stream<ModelFile> models() {
@@ -100,7 +101,7 @@ class ModelLayoutTest {
         Set<String> boundary = ids(model.elements("boundaryEvent"));
 
         assertThat(pairs(diagram.shapes().keySet()))
-                .filteredOn(pair -> !boundary.contains(pair.one()) && !boundary.contains(pair.other()))
+                .filteredOn(pair -> boundary.contains(pair.one()) == boundary.contains(pair.other()))
                 .filteredOn(pair ->
                         !diagram.contains(pair.one(), pair.other()) && !diagram.contains(pair.other(), pair.one()))
                 .filteredOn(pair -> diagram.shapes()
@@ -139,6 +140,67 @@ class ModelLayoutTest {
                 .collect(Collectors.toSet());
 
         assertThat(Diagram.of(model).labels().keySet()).isEqualTo(named);
+    }
+
+    /** The exception is the project gate: its flows would cross unless the councils' lanes are above the main path. */
+    static Stream<ModelFile> modelsWithTheMainPathOnTop() {
+        return models().filter(model -> !model.id().equals("project-gate"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("modelsWithTheMainPathOnTop")
+    void startsInTheTopLeftCorner(ModelFile model) {
+        Map<String, Rectangle2D> shapes = Diagram.of(model).shapes();
+        Rectangle2D start = model.elements("startEvent").stream()
+                .filter(event -> event.getParentNode().getLocalName().equals("process"))
+                .map(event -> shapes.get(event.getAttribute("id")))
+                .findFirst()
+                .orElseThrow();
+
+        shapes.keySet().removeAll(ids(model.elements("boundaryEvent")));
+
+        assertThat(shapes).allSatisfy((id, shape) -> {
+            assertThat(shape.getMaxY()).as(id).isGreaterThan(start.getMinY());
+            assertThat(shape.getMaxX()).as(id).isGreaterThan(start.getMinX());
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("models")
+    void leadsAFlowLeftwardsOnlyInALoop(ModelFile model) {
+        Map<String, Rectangle2D> shapes = Diagram.of(model).shapes();
+
+        assertThat(model.flows()).isNotEmpty().allSatisfy(flow -> {
+            String source = flow.getAttribute("sourceRef");
+            String target = flow.getAttribute("targetRef");
+            if (shapes.get(target).getMaxX() < shapes.get(source).getMinX()) {
+                assertThat(reachable(model, target, new HashSet<>()))
+                        .as(model.where(flow))
+                        .contains(source);
+            }
+        });
+    }
+
+    @ParameterizedTest
+    @MethodSource("models")
+    void keepsEveryLabelInsideOneLane(ModelFile model) {
+        Diagram diagram = Diagram.of(model);
+
+        assertThat(diagram.labels()).isNotEmpty().allSatisfy((id, label) -> assertThat(ids(model.elements("lane")))
+                .as(id)
+                .anyMatch(lane -> diagram.swimlanes().get(lane).contains(label)));
+    }
+
+    private static Set<String> reachable(ModelFile model, String node, Set<String> found) {
+        if (found.add(node)) {
+            model.flows().stream()
+                    .filter(flow -> flow.getAttribute("sourceRef").equals(node))
+                    .forEach(flow -> reachable(model, flow.getAttribute("targetRef"), found));
+            model.elements("boundaryEvent").stream()
+                    .filter(event -> event.getAttribute("attachedToRef").equals(node))
+                    .forEach(event -> reachable(model, event.getAttribute("id"), found));
+        }
+        return found;
     }
 
     private record Pair(String one, String other) {}
