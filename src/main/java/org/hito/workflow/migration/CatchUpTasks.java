@@ -1,24 +1,18 @@
 package org.hito.workflow.migration;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
-import org.camunda.bpm.engine.TaskService;
-import org.camunda.bpm.engine.task.Task;
-import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.InclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
-import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Rows;
@@ -36,14 +30,15 @@ import org.springframework.stereotype.Component;
 @Component
 class CatchUpTasks {
 
-    /** The process variable that lists the elements whose conditions wait for the answers of catch-up tasks. */
+    /** The process variable that holds the {@link CatchUpPlan}. */
+    private static final String PENDING = "migration.pending";
+
+    /** What earlier versions stored instead: the elements whose conditions wait for answers. */
     private static final String UNDECIDED = "migration.undecided";
 
     record OpenTask(String id, String instance, String execution, String definition, String element) {}
 
     private final RuntimeService runtime;
-    private final TaskService tasks;
-    private final ManagementService jobs;
     private final InstanceState state;
     private final ProcessTree tree;
     private final Models models;
@@ -52,30 +47,18 @@ class CatchUpTasks {
 
     CatchUpTasks(
             RuntimeService runtime,
-            TaskService tasks,
-            ManagementService jobs,
+            
             InstanceState state,
             ProcessTree tree,
             Models models,
             CurrentActor actor,
             JdbcClient jdbc) {
         this.runtime = runtime;
-        this.tasks = tasks;
-        this.jobs = jobs;
         this.state = state;
         this.tree = tree;
         this.models = models;
         this.actor = actor;
         this.jdbc = jdbc;
-    }
-
-    /** Only a single user task can be done on its own. A message at its boundary would lead back into the main flow. */
-    static boolean supports(FlowNode step) {
-        return step instanceof UserTask task
-                && task.getLoopCharacteristics() == null
-                && FlowGraph.boundaryEvents(task).stream()
-                        .flatMap(it -> it.getEventDefinitions().stream())
-                        .allMatch(TimerEventDefinition.class::isInstance);
     }
 
     /** The open catch-up tasks of the instance, its callers and the instances that they called. */
@@ -102,32 +85,56 @@ class CatchUpTasks {
                 .toList();
     }
 
-    /** Opens the steps that are certainly required. Conditional ones follow once the answers are there. */
-    void open(String instance, Replay path) {
-        path.skipped().stream()
-                .filter(it -> supports(it) && !path.isConditional(it))
-                .forEach(it -> open(instance, it));
-        if (!path.undecided().isEmpty()) {
-            Set<String> all = new LinkedHashSet<>(undecided(instance));
-            path.undecided().forEach(it -> all.add(it.getId()));
-            runtime.setVariable(instance, UNDECIDED, String.join(" ", all));
+    /** The elements of the open catch-up tasks of this instance. */
+    List<String> elements(String instance) {
+        return inTreeOf(instance).stream()
+                .filter(it -> it.instance().equals(instance))
+                .map(OpenTask::element)
+                .toList();
+    }
+
+    /** The ids in the instance's plan. */
+    List<String> pending(String instance, FlowGraph graph) {
+        if (runtime.getVariable(instance, UNDECIDED) instanceof String ids) {
+            Set<String> visited = tree.withEarlierRounds(instance).stream()
+                    .flatMap(it -> it.order().stream())
+                    .collect(Collectors.toSet());
+            List<FlowNode> undecided = graph.nodes(List.of(ids.split(" ")));
+            return graph.from(undecided).stream()
+                    .filter(it -> undecided.contains(it)
+                            || (CatchUpPlan.supports(it) && !visited.contains(it.getId())))
+                    .map(FlowNode::getId)
+                    .toList();
+        }
+        return runtime.getVariable(instance, PENDING) instanceof String ids ? List.of(ids.split(" ")) : List.of();
+    }
+
+    /** Opens these tasks of the plan, and stores it for as long as a catch-up task is open. */
+    void open(String instance, CatchUpPlan plan, List<FlowNode> tasks, boolean othersOpen) {
+        tasks.forEach(it -> state.startTask(instance, it, CatchUpBehavior.PRIORITY));
+        if (tasks.isEmpty() && !othersOpen) {
+            runtime.removeVariables(instance, List.of(PENDING, UNDECIDED));
+        } else {
+            runtime.removeVariable(instance, UNDECIDED);
+            runtime.setVariable(instance, PENDING, String.join(" ", plan.pending()));
         }
     }
 
-    private void open(String instance, FlowNode step) {
-        runtime.createProcessInstanceModification(instance)
-                .startBeforeActivity(step.getId())
-                .execute();
-        Task task = tasks.createTaskQuery()
-                .processInstanceId(instance)
-                .taskDefinitionKey(step.getId())
-                .singleResult();
-        tasks.setPriority(task.getId(), CatchUpBehavior.PRIORITY);
-        // A timeout would send a second token down the main flow. Reminders stay.
-        FlowGraph.boundaryEvents(step).stream()
-                .filter(BoundaryEvent::cancelActivity)
-                .flatMap(it -> jobs.createJobQuery().processInstanceId(instance).activityId(it.getId()).list().stream())
-                .forEach(it -> jobs.deleteJob(it.getId()));
+    /**
+     * Opens what follows a catch-up task. It runs inside the engine's command, so queries still find that task.
+     *
+     * @param element the task, or the timer that interrupts it
+     */
+    void advance(String instance, String definition, String task, String element) {
+        FlowGraph graph = state.graph(definition);
+        List<String> busy = new ArrayList<>(tree.instance(instance).activeElements());
+        busy.remove(task);
+        CatchUpPlan plan = new CatchUpPlan(graph, state.facts(instance, definition), pending(instance, graph));
+        actor.asProcess(() -> {
+            List<FlowNode> next = plan.after(graph.find(element).orElseThrow(), graph.nodes(busy));
+            open(instance, plan, next, elements(instance).size() > 1);
+            return true;
+        });
     }
 
     @EventListener
@@ -138,14 +145,7 @@ class CatchUpTasks {
             return;
         }
         List<OpenTask> open = inTreeOf(task.processInstance());
-        if (open.stream().anyMatch(it -> it.id().equals(task.id()))) {
-            if (open.stream()
-                            .filter(it -> it.instance().equals(task.processInstance()))
-                            .count()
-                    == 1) {
-                openConditionalSteps(task.processInstance(), task.processDefinition());
-            }
-        } else if (!open.isEmpty() && leadsToDecision(task)) {
+        if (!open.isEmpty() && open.stream().noneMatch(it -> it.id().equals(task.id())) && leadsToDecision(task)) {
             throw StateMoved.slip(
                     "problem.migration.catch-up-first",
                     open.stream()
@@ -171,30 +171,5 @@ class CatchUpTasks {
 
     private static boolean hasCondition(Collection<SequenceFlow> flows) {
         return flows.stream().anyMatch(it -> it.getConditionExpression() != null);
-    }
-
-    private void openConditionalSteps(String instance, String definition) {
-        List<String> undecided = undecided(instance);
-        if (undecided.isEmpty()) {
-            return;
-        }
-        runtime.removeVariable(instance, UNDECIDED);
-        FlowGraph graph = state.graph(definition);
-        Set<String> visited = tree.withEarlierRounds(instance).stream()
-                .flatMap(it -> it.order().stream())
-                .collect(Collectors.toSet());
-        Set<FlowNode> ahead = graph.from(graph.nodes(
-                otherTokens(instance).stream().map(InstanceState.Token::element).toList()));
-        actor.asProcess(() -> {
-            Predicate<FlowNode> stop = it -> visited.contains(it.getId()) || ahead.contains(it);
-            open(
-                    instance,
-                    new Replay(graph.nodes(undecided), visited, List.of(), stop, state.facts(instance, definition)));
-            return true;
-        });
-    }
-
-    private List<String> undecided(String instance) {
-        return runtime.getVariable(instance, UNDECIDED) instanceof String ids ? List.of(ids.split(" ")) : List.of();
     }
 }

@@ -3,12 +3,15 @@ package org.hito.workflow.migration;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
@@ -29,9 +32,38 @@ final class FlowGraph {
     /** The flows that return to an earlier element. */
     private final Set<SequenceFlow> loops = new HashSet<>();
 
+    private final Map<FlowNode, Set<FlowNode>> following = new HashMap<>();
+
     FlowGraph(BpmnModelInstance model) {
         this.model = model;
         findLoops(start(), new HashSet<>(), new HashSet<>());
+    }
+
+    /** The user tasks of an earlier model that have the same form here under a new id, by their earlier id. */
+    Map<String, FlowNode> renamedSince(FlowGraph earlier) {
+        Map<String, List<UserTask>> added = tasksMissingIn(earlier);
+        Map<String, FlowNode> renamed = new HashMap<>();
+        earlier.tasksMissingIn(this).forEach((form, old) -> {
+            List<UserTask> now = added.getOrDefault(form, List.of());
+            if (old.size() == 1 && now.size() == 1) {
+                renamed.put(old.get(0).getId(), now.get(0));
+            }
+        });
+        return renamed;
+    }
+
+    private Map<String, List<UserTask>> tasksMissingIn(FlowGraph other) {
+        return tasks().stream()
+                .filter(it -> it.getCamundaFormRef() != null && other.find(it.getId()).isEmpty())
+                .collect(Collectors.groupingBy(UserTask::getCamundaFormRef));
+    }
+
+    Collection<UserTask> tasks() {
+        return model.getModelElementsByType(UserTask.class);
+    }
+
+    Set<SequenceFlow> loops() {
+        return loops;
     }
 
     Optional<FlowNode> find(String id) {
@@ -94,7 +126,12 @@ final class FlowGraph {
     }
 
     boolean precedes(FlowNode first, FlowNode second) {
-        return !first.equals(second) && from(List.of(first)).contains(second);
+        return !first.equals(second) && leadsTo(first, second);
+    }
+
+    /** Also true for the element itself. */
+    boolean leadsTo(FlowNode first, FlowNode second) {
+        return following.computeIfAbsent(first, it -> from(List.of(it))).contains(second);
     }
 
     /** These elements and all that a token can reach from them before anybody completes a task. */

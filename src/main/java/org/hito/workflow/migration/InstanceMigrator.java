@@ -1,28 +1,33 @@
 package org.hito.workflow.migration;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.runtime.ProcessInstanceModificationBuilder;
+import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.ProcessTree;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.migration.InstanceState.Token;
 import org.hito.workflow.migration.MigrationChange.Kind;
+import org.hito.workflow.migration.OutdatedAnswers.OutdatedAnswer;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -41,6 +46,7 @@ class InstanceMigrator {
     private final StepWaivers waivers;
     private final ProcessTree tree;
     private final Models models;
+    private final OutdatedAnswers outdatedAnswers;
 
     InstanceMigrator(
             RuntimeService runtime,
@@ -49,7 +55,7 @@ class InstanceMigrator {
             CatchUpTasks catchUp,
             StepWaivers waivers,
             ProcessTree tree,
-            Models models) {
+            Models models, OutdatedAnswers outdatedAnswers) {
         this.runtime = runtime;
         this.state = state;
         this.definitions = definitions;
@@ -57,6 +63,7 @@ class InstanceMigrator {
         this.waivers = waivers;
         this.tree = tree;
         this.models = models;
+        this.outdatedAnswers = outdatedAnswers;
     }
 
     void migrate(RunningInstance instance, Request request) {
@@ -70,8 +77,9 @@ class InstanceMigrator {
         }
     }
 
+    /** A call of the chamber's own process is an ordinary step. */
     private static boolean isDecision(FlowNode node) {
-        return node instanceof CallActivity
+        return (node instanceof CallActivity call && RunningInstances.isShipped(call.getCalledElement()))
                 || (node instanceof UserTask task && GATE_FORMS.contains(task.getCamundaFormRef()));
     }
 
@@ -82,6 +90,7 @@ class InstanceMigrator {
         private final Request request;
         private final FlowGraph source;
         private final FlowGraph target;
+        private final Map<String, FlowNode> renamed;
         private final List<String> visited;
         private final List<SequenceFlow> taken = new ArrayList<>();
         private final Set<String> passed = new HashSet<>();
@@ -91,6 +100,7 @@ class InstanceMigrator {
             this.request = request;
             this.source = state.graph(instance.definition());
             this.target = state.graph(instance.latest());
+            this.renamed = target.renamedSince(source);
             this.visited = tree.instance(instance.id()).order();
             // A returned milestone still rests on the path of its first round.
             for (Processes.ProcessNode round : tree.withEarlierRounds(instance.id())) {
@@ -110,6 +120,16 @@ class InstanceMigrator {
                     .skipped()
                     .forEach(it -> passed.add(it.getId()));
 
+            List<String> openCatchUp = catchUp.elements(instance.id());
+            Set<FlowNode> finished = finishedTasks(current);
+            // The catch-up tasks of an earlier migration are planned anew, whether they are open or still to come.
+            source.nodes(catchUp.pending(instance.id(), source)).stream()
+                    .filter(it -> it instanceof UserTask || CatchUpPlan.isOwnTable(it))
+                    .forEach(it -> passed.remove(it.getId()));
+            openCatchUp.forEach(passed::remove);
+            inTarget(List.copyOf(passed)).forEach(it -> passed.add(it.getId()));
+            List<OutdatedAnswer> outdated = outdatedAnswers.of(instance, target);
+            outdated.forEach(it -> forget(it.task()));
             TokenMoves moves = new TokenMoves(source, target, visited, current, mapped);
             moves.noLongerParallel().ifPresent(it -> block("no-longer-parallel", it.getId()));
             cancelRemoved(mapped, moves);
@@ -118,16 +138,65 @@ class InstanceMigrator {
                     .forEach(it -> report(Kind.TIMER_CHANGED, it, "timer"));
 
             Replay path = replay(target, instance.latest(), moves.positions());
-            path.skipped().forEach(it -> skip(it, path.isConditional(it)));
+            Set<FlowNode> required = new HashSet<>(inTarget(openCatchUp));
+            for (OutdatedAnswer answer : outdated) {
+                if (path.skipped().contains(answer.task()) && CatchUpPlan.supports(answer.task())) {
+                    required.add(answer.task());
+                    String step = answer.task().getId();
+                    request.changes().add(Kind.FORM_CHANGED, step, "answer-outdated", label(step), answer.question());
+                }
+            }
+            path.skipped().stream().filter(it -> !required.contains(it)).forEach(it -> skip(it, path.isConditional(it)));
+            finished.retainAll(target.from(moves.positions()));
+            finished.forEach(it -> report(Kind.TASK_ADDED, it.getId(), "asked-again"));
             List<FlowNode> starts = Stream.concat(
                             moves.restarts().stream().filter(it -> !TokenMoves.isJoin(it)),
                             refillJoins(moves, path).stream())
                     .toList();
             requireNoDecisionOnHold(moves);
-            if (request.skipped() == SkippedSteps.CATCH_UP) {
-                catchUp.open(instance.id(), path);
-            }
+            planCatchUp(path, required, openCatchUp, moves.positions());
             start(starts);
+        }
+
+        /** The elements with these ids of the old model, also if their id has changed. */
+        private List<FlowNode> inTarget(Collection<String> ids) {
+            return ids.stream()
+                    .flatMap(it -> target.find(it).or(() -> Optional.ofNullable(renamed.get(it))).stream())
+                    .toList();
+        }
+
+        /** The tasks that the old model would not have asked again. */
+        private Set<FlowNode> finishedTasks(List<String> current) {
+            Set<FlowNode> ahead = source.from(source.nodes(current));
+            return new HashSet<>(inTarget(source.nodes(tree.instance(instance.id()).finishedElements()).stream()
+                    .filter(it -> it instanceof UserTask && !ahead.contains(it))
+                    .map(FlowNode::getId)
+                    .toList()));
+        }
+
+        /** The task counts as not done, and so do the tables that may have read its answers. */
+        private void forget(UserTask task) {
+            target.from(List.of(task)).stream()
+                    .filter(it -> it.equals(task) || CatchUpPlan.isOwnTable(it))
+                    .forEach(it -> passed.remove(it.getId()));
+        }
+
+        /** @param required the tasks that cannot be waived */
+        private void planCatchUp(Replay path, Set<FlowNode> required, List<String> open, List<FlowNode> positions) {
+            Replay.Facts facts = state.facts(instance.id(), instance.latest());
+            CatchUpPlan complete = new CatchUpPlan(target, facts, List.of());
+            complete.add(path, it -> true);
+            complete.notRepeated().forEach(it -> report(Kind.PROCESS_MIGRATED, it.getId(), "not-repeated"));
+
+            CatchUpPlan plan = new CatchUpPlan(target, facts, List.of());
+            plan.add(path, it -> request.skipped() == SkippedSteps.CATCH_UP || required.contains(it));
+            List<FlowNode> tasks = new ArrayList<>(
+                    inTarget(open.stream().filter(renamed::containsKey).toList()));
+            tasks.addAll(plan.first(
+                    path,
+                    Stream.concat(positions.stream(), inTarget(open).stream()).toList()));
+            catchUp.open(
+                    instance.id(), plan, tasks, !catchUp.elements(instance.id()).isEmpty());
         }
 
         /** Starts where the instance did, which for an imported initiative is not the start event. */
@@ -136,7 +205,7 @@ class InstanceMigrator {
             FlowNode first = visited.contains(source.start().getId())
                     ? graph.start()
                     : graph.find(visited.get(0)).orElseGet(graph::start);
-            return new Replay(List.of(first), passed, taken, ahead::contains, state.facts(instance.id(), definition));
+            return new Replay(first, passed, taken, ahead::contains, state.facts(instance.id(), definition));
         }
 
         private void cancelRemoved(Set<String> mapped, TokenMoves moves) {
@@ -144,7 +213,7 @@ class InstanceMigrator {
                 if (!mapped.contains(token.element())) {
                     if (moves.positions().isEmpty()
                             || source.find(token.element())
-                                    .filter(InstanceMigrator::isDecision)
+                                    .filter(it -> it instanceof CallActivity || isDecision(it))
                                     .isPresent()) {
                         block("cannot-leave", token.element());
                     }
@@ -153,19 +222,23 @@ class InstanceMigrator {
             }
         }
 
-        /** Reminders and timers in the past are dropped. A skipped decision table is evaluated when its result is read. */
+        /** Reminders and waits in the past are dropped. A skipped decision table is evaluated when its result is read. */
         private void skip(FlowNode step, boolean conditional) {
             if (isDecision(step)) {
                 block("decision-skipped", step.getId());
             }
             if (step instanceof UserTask
+                    || step instanceof CallActivity
                     || (step instanceof ServiceTask service && service.getCamundaTopic() != null)) {
-                boolean possible = CatchUpTasks.supports(step);
+                boolean possible = CatchUpPlan.supports(step);
                 String text = conditional ? "skipped-conditional" : "skipped";
                 report(Kind.STEP_SKIPPED, step.getId(), possible ? text : "skipped-waived");
                 if (!possible || request.skipped() == SkippedSteps.WAIVE) {
                     waivers.add(instance.initiative(), step, request.grounds());
                 }
+            } else if (step instanceof ServiceTask
+                    || !(step instanceof BoundaryEvent || step.getChildElementsByType(TimerEventDefinition.class).isEmpty())) {
+                report(Kind.TIMER_CHANGED, step.getId(), "dropped");
             }
         }
 

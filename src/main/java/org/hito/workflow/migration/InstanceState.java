@@ -8,9 +8,13 @@ import org.camunda.bpm.engine.ProcessEngineException;
 import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
 import org.camunda.bpm.engine.impl.cmd.ActivityInstanceCancellationCmd;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.bpm.engine.runtime.ActivityInstance;
+import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.task.TaskForms;
 import org.springframework.stereotype.Component;
 
 /** Reads the tokens and data of a process instance, and does what the engine's public API cannot. */
@@ -24,10 +28,12 @@ class InstanceState {
 
     private final ProcessEngineConfigurationImpl engine;
     private final DeployedForms forms;
+    private final TaskForms handlers;
 
-    InstanceState(ProcessEngine engine, DeployedForms forms) {
+    InstanceState(ProcessEngine engine, DeployedForms forms, TaskForms handlers) {
         this.engine = (ProcessEngineConfigurationImpl) engine.getProcessEngineConfiguration();
         this.forms = forms;
+        this.handlers = handlers;
     }
 
     FlowGraph graph(String definition) {
@@ -58,6 +64,22 @@ class InstanceState {
         });
     }
 
+    /** Starts a user task beside the other tokens, and gives it a priority. Works inside an engine command too. */
+    void startTask(String instance, FlowNode task, int priority) {
+        engine.getCommandExecutorTxRequired().execute(context -> {
+            
+            engine.getRuntimeService()
+                    .createProcessInstanceModification(instance)
+                    .startBeforeActivity(task.getId())
+                    .execute();
+            context.getDbEntityManager().getCachedEntitiesByType(TaskEntity.class).stream()
+                    .filter(it -> task.getId().equals(it.getTaskDefinitionKey()))
+                    .filter(it -> context.getDbEntityManager().getDbEntityCache().isTransient(it))
+                    .forEach(it -> it.setPriority(priority));
+            return true;
+        });
+    }
+
     /** @param definition the one that the instance follows while the result is in use */
     Replay.Facts facts(String instance, String definition) {
         return new Replay.Facts() {
@@ -75,6 +97,16 @@ class InstanceState {
                                 .schema()
                                 .field(field)
                                 .isPresent();
+            }
+
+            @Override
+            public boolean canRepeat(UserTask task) {
+                return CatchUpPlan.supports(task) && handlers.correctable(task.getCamundaFormRef());
+            }
+
+            @Override
+            public void discardResult(BusinessRuleTask table) {
+                engine.getRuntimeService().removeVariable(instance, table.getCamundaResultVariable());
             }
         };
     }

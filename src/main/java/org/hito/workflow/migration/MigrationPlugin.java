@@ -1,5 +1,6 @@
 package org.hito.workflow.migration;
 
+import java.util.List;
 import org.camunda.bpm.engine.impl.bpmn.behavior.UserTaskActivityBehavior;
 import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
 import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
@@ -11,6 +12,7 @@ import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
 import org.camunda.bpm.engine.impl.pvm.process.ScopeImpl;
 import org.camunda.bpm.engine.impl.util.xml.Element;
 import org.hito.workflow.engine.ParseListeners;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /** Prepares the engine for catch-up tasks, and for instances whose only open step the new model has removed. */
@@ -19,7 +21,15 @@ class MigrationPlugin extends AbstractProcessEnginePlugin {
 
     static {
         // The engine migrates only activities whose behaviour has exactly one of these classes.
-        SupportedActivityValidator.SUPPORTED_ACTIVITY_BEHAVIORS.add(CatchUpBehavior.class);
+        SupportedActivityValidator.SUPPORTED_ACTIVITY_BEHAVIORS.addAll(
+                List.of(CatchUpBehavior.OfTask.class, CatchUpBehavior.OfBoundaryEvent.class));
+    }
+
+    private final CatchUpBehavior catchUp;
+
+    /** The tasks are looked up late, because the engine is created first. */
+    MigrationPlugin(ObjectProvider<CatchUpTasks> tasks) {
+        this.catchUp = new CatchUpBehavior(tasks::getObject);
     }
 
     @Override
@@ -28,8 +38,13 @@ class MigrationPlugin extends AbstractProcessEnginePlugin {
             @Override
             public void parseUserTask(Element element, ScopeImpl scope, ActivityImpl activity) {
                 if (activity.getActivityBehavior() instanceof UserTaskActivityBehavior standard) {
-                    activity.setActivityBehavior(new CatchUpBehavior(standard));
+                    activity.setActivityBehavior(catchUp.new OfTask(standard));
                 }
+            }
+
+            @Override
+            public void parseBoundaryEvent(Element element, ScopeImpl scope, ActivityImpl activity) {
+                activity.setActivityBehavior(catchUp.new OfBoundaryEvent());
             }
         });
     }

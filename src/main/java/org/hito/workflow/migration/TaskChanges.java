@@ -1,13 +1,17 @@
 package org.hito.workflow.migration;
 
+import java.sql.Timestamp;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.form.FormData;
 import org.hito.form.FormSchema;
+import org.hito.platform.NotFound;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.migration.MigrationChange.Kind;
@@ -16,6 +20,7 @@ import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskProjection;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.WhatFollows;
+import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -25,7 +30,10 @@ import tools.jackson.databind.node.ObjectNode;
 @Component
 class TaskChanges {
 
-    record OpenTask(TaskRow row, String name, List<String> holders, FormSchema form, Optional<ObjectNode> draft) {}
+    /** @param form empty if the task's release does not have it */
+    record OpenTask(TaskRow row, String name, List<String> holders, Optional<FormSchema> form, Optional<Draft> draft) {}
+
+    record Draft(ObjectNode data, UUID savedBy, Timestamp savedAt) {}
 
     private final InboxTasks tasks;
     private final TaskProjection projection;
@@ -36,6 +44,7 @@ class TaskChanges {
     private final Moments moments;
     private final JdbcClient jdbc;
     private final JsonMapper json;
+    private final RunningInstances instances;
 
     TaskChanges(
             InboxTasks tasks,
@@ -46,7 +55,7 @@ class TaskChanges {
             DeployedForms forms,
             Moments moments,
             JdbcClient jdbc,
-            JsonMapper json) {
+            JsonMapper json, RunningInstances instances) {
         this.tasks = tasks;
         this.projection = projection;
         this.catchUp = catchUp;
@@ -56,26 +65,37 @@ class TaskChanges {
         this.moments = moments;
         this.jdbc = jdbc;
         this.json = json;
+        this.instances = instances;
     }
 
     /** The open tasks by id. */
     Map<String, OpenTask> snapshot(UUID initiative) {
+        Set<String> migratable = instances.ids(initiative);
         return tasks.openIn(initiative).stream()
-                .filter(it -> !RunningInstance.VOTES.contains(it.process()))
+                .filter(it -> migratable.contains(it.processInstance()))
                 .collect(Collectors.toMap(
                         TaskRow::id,
                         it -> new OpenTask(
                                 it,
                                 names.of(it),
                                 holders.named(it),
-                                forms.of(it.processDefinition(), it.form()).schema(),
+                                form(it),
                                 draft(it))));
     }
 
-    private Optional<ObjectNode> draft(TaskRow task) {
-        return jdbc.sql("SELECT data FROM inbox_draft WHERE task = ?")
+    private Optional<FormSchema> form(TaskRow task) {
+        try {
+            return Optional.of(forms.of(task.processDefinition(), task.form()).schema());
+        } catch (NotFound missing) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Draft> draft(TaskRow task) {
+        return jdbc.sql("SELECT data, saved_by, saved_at FROM inbox_draft WHERE task = ?")
                 .param(task.id())
-                .query((row, n) -> (ObjectNode) json.readTree(row.getString(1)))
+                .query((row, n) -> new Draft(
+                        (ObjectNode) json.readTree(row.getString(1)), row.getObject(2, UUID.class), row.getTimestamp(3)))
                 .optional();
     }
 
@@ -89,8 +109,10 @@ class TaskChanges {
 
     /** New catch-up tasks are left out, because they are listed as skipped steps. */
     void compare(Map<String, OpenTask> before, Map<String, OpenTask> after, ChangeList changes) {
+        Map<String, OpenTask> added = new HashMap<>(after);
+        added.keySet().removeAll(before.keySet());
         before.forEach((id, old) -> {
-            OpenTask now = after.get(id);
+            OpenTask now = after.containsKey(id) ? after.get(id) : takeSuccessor(old, added);
             if (now != null) {
                 compare(old, now, changes);
             } else {
@@ -98,9 +120,8 @@ class TaskChanges {
                 old.draft.ifPresent(it -> changes.add(Kind.DRAFT_CHANGED, old.row.element(), "draft-lost", old.name));
             }
         });
-        after.forEach((id, task) -> {
-            if (!before.containsKey(id)
-                    && catchUp.inTreeOf(task.row.processInstance()).stream()
+        added.forEach((id, task) -> {
+            if (catchUp.inTreeOf(task.row.processInstance()).stream()
                             .noneMatch(it -> it.id().equals(id))) {
                 changes.add(
                         Kind.TASK_ADDED,
@@ -113,8 +134,28 @@ class TaskChanges {
         });
     }
 
+    /** A step whose id has changed gets a new task, which takes over the draft. */
+    private @Nullable OpenTask takeSuccessor(OpenTask old, Map<String, OpenTask> added) {
+        OpenTask next = added.values().stream()
+                .filter(it -> it.row.processInstance().equals(old.row.processInstance())
+                        && it.row.form().equals(old.row.form()))
+                .findFirst()
+                .orElse(null);
+        if (next == null) {
+            return null;
+        }
+        added.remove(next.row.id());
+        old.draft.ifPresent(it -> jdbc.sql("INSERT INTO inbox_draft (task, data, saved_by, saved_at) VALUES (?, ?, ?, ?)")
+                .params(next.row.id(), it.data.toString(), it.savedBy, it.savedAt)
+                .update());
+        return new OpenTask(next.row, next.name, next.holders, next.form, old.draft);
+    }
+
     private void compare(OpenTask old, OpenTask now, ChangeList changes) {
         String element = now.row.element();
+        if (old.form.isPresent() && now.form.isEmpty()) {
+            throw new MigrationBlocked("cannot-leave", element, old.name);
+        }
         if (!old.name.equals(now.name)) {
             changes.add(Kind.TASK_RENAMED, element, "renamed", old.name, now.name);
         }
@@ -125,13 +166,13 @@ class TaskChanges {
         if (!due(old, changes).equals(due(now, changes))) {
             changes.add(Kind.DUE_DATE_CHANGED, element, "due", now.name, due(old, changes), due(now, changes));
         }
-        boolean formChanged = !old.form.json().equals(now.form.json());
+        boolean formChanged = !old.form.map(FormSchema::json).equals(now.form.map(FormSchema::json));
         if (formChanged) {
             changes.add(Kind.FORM_CHANGED, element, "form", now.name);
         }
         if (old.draft.isPresent()) {
-            Optional<ObjectNode> draft = formChanged ? now.draft.map(it -> carryOver(it, now)) : now.draft;
-            if (draft.equals(old.draft)) {
+            Optional<ObjectNode> draft = now.draft.map(it -> formChanged ? carryOver(it.data, now) : it.data);
+            if (draft.equals(old.draft.map(Draft::data))) {
                 changes.add(Kind.DRAFT_KEPT, element, "draft-kept", now.name);
             } else {
                 changes.add(Kind.DRAFT_CHANGED, element, draft.isPresent() ? "draft-trimmed" : "draft-lost", now.name);
@@ -140,7 +181,7 @@ class TaskChanges {
     }
 
     private ObjectNode carryOver(ObjectNode draft, OpenTask task) {
-        ObjectNode carried = FormData.carriedOver(task.form, draft);
+        ObjectNode carried = FormData.carriedOver(task.form.orElseThrow(), draft);
         jdbc.sql("UPDATE inbox_draft SET data = ? WHERE task = ?")
                 .params(carried.toString(), task.row.id())
                 .update();

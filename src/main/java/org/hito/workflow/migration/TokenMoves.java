@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ final class TokenMoves {
 
     private final FlowGraph source;
     private final FlowGraph target;
+    private final Map<String, FlowNode> renamed;
     private final List<String> visited;
     private final List<FlowNode> kept;
     private final List<FlowNode> restarts = new ArrayList<>();
@@ -32,6 +34,7 @@ final class TokenMoves {
     TokenMoves(FlowGraph source, FlowGraph target, List<String> visited, List<String> current, Set<String> mapped) {
         this.source = source;
         this.target = target;
+        this.renamed = target.renamedSince(source);
         this.visited = visited;
         this.kept = target.nodes(current.stream().filter(mapped::contains).toList());
         source
@@ -41,7 +44,7 @@ final class TokenMoves {
                         .toList())
                 .stream()
                 .sorted(Comparator.comparing(TokenMoves::isJoin))
-                .flatMap(it -> replacement(it, new HashSet<>()).stream())
+                .flatMap(it -> renamed(it).or(() -> replacement(it, new HashSet<>())).stream())
                 .sorted(Comparator.comparing(it -> visited.contains(it.getId())))
                 .forEachOrdered(this::restart);
     }
@@ -62,6 +65,10 @@ final class TokenMoves {
                 .filter(later -> kept.stream()
                         .anyMatch(first -> target.precedes(first, later) && !source.precedes(old(first), old(later))))
                 .findFirst();
+    }
+
+    private Optional<FlowNode> renamed(FlowNode old) {
+        return Optional.ofNullable(renamed.get(old.getId()));
     }
 
     private FlowNode old(FlowNode node) {
@@ -97,6 +104,7 @@ final class TokenMoves {
                 .max(Comparator.comparing(
                         it -> visited.lastIndexOf(it.getSource().getId())))
                 .flatMap(flow -> target.find(flow.getSource().getId())
+                        .or(() -> renamed(flow.getSource()))
                         .map(previous -> after(previous, flow))
                         .orElseGet(() -> replacement(flow.getSource(), seen)));
     }

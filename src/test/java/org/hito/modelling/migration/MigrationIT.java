@@ -266,6 +266,132 @@ class MigrationIT extends MigrationTestBase {
     }
 
     @Test
+    void catchUpTasksOpenInTheirOrderAndSendWorkBack() {
+        Stage stage = at("convene-actors");
+        Map<String, String> files = withCheckbox(
+                new Rewiring(phase().step(SECOND, "review", DIRECTOR).step("Task_review", "permit", DIRECTOR))
+                        .sendBack("Task_review", "${needsPermit}", FIRST)
+                        .files());
+        activateUnchecked(files);
+        assertThat(migrate(stage, "CATCH_UP")).containsExactly("STEP_SKIPPED Task_permit", SKIPPED);
+        assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("convene-actors", "review");
+
+        creation.workOn(stage, "review", data -> data.put("needsPermit", true));
+        assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("convene-actors", "formulate-hypothesis");
+        files.replaceAll((name, text) -> text.replace("Dé su concepto.", "Opine."));
+        activateUnchecked(files);
+        migrate(stage, "CATCH_UP");
+        for (String step : List.of("formulate-hypothesis", "assess-environment", "review", "permit")) {
+            assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("convene-actors", step);
+            creation.workOn(stage, step, data -> data.remove("needsPermit"));
+        }
+        assertThat(creation.waiting(stage)).containsExactly("convene-actors");
+        reachesOneVote(stage);
+    }
+
+    @Test
+    void theRehearsalNamesWhatSendingBackDoesNotRepeat() {
+        Stage stage = at("submit-milestone");
+        activateUnchecked(withCheckbox(new Rewiring(phase().step("ServiceTask_CheckMobilisation", "review", DIRECTOR))
+                .sendBack("Task_review", "${needsPermit}", "UserTask_RecordCommitments")
+                .files()));
+        assertThat(rehearse(stage).toString()).contains("ServiceTask_CheckMobilisation", "no se repite");
+        migrate(stage, "CATCH_UP");
+
+        creation.workOn(stage, "review", data -> data.put("needsPermit", true));
+        creation.workOn(stage, "record-commitments");
+        creation.workOn(stage, "review", data -> data.put("needsPermit", false));
+        assertThat(creation.waiting(stage)).containsExactly("submit-milestone");
+    }
+
+    @Test
+    void aTimerInterruptsACatchUpTaskAndStartsNothingAgain() {
+        Stage late = at("convene-actors");
+        Stage onTime = at("convene-actors");
+        List<String> standard = timers(late);
+        activateUnchecked(new Rewiring(
+                        withReview().step("Task_review", "escalate", DIRECTOR).step(SECOND, "permit", DIRECTOR))
+                .escalateToNext("Task_review")
+                .files());
+        for (Stage stage : List.of(late, onTime)) {
+            assertThat(migrate(stage, "CATCH_UP"))
+                    .containsExactly("STEP_SKIPPED Task_escalate", "STEP_SKIPPED Task_permit", SKIPPED);
+            assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("convene-actors", "review");
+        }
+
+        timers(late).stream().filter(it -> !standard.contains(it)).forEach(jobs::executeJob);
+        assertThat(creation.waiting(late)).containsExactlyInAnyOrder("convene-actors", "escalate");
+        creation.workOn(late, "escalate");
+        creation.workOn(onTime, "review");
+        for (Stage stage : List.of(late, onTime)) {
+            assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("convene-actors", "permit");
+            reachesOneVote(stage);
+        }
+    }
+
+    @Test
+    void anAnswerThatNoLongerFitsIsAskedAgainEvenIfStepsAreWaived() {
+        activate(withField(withReview().files(), "textfield", "amount"));
+        Stage stage = at("review");
+        creation.work(stage, data -> data.put("amount", "80.000.000"));
+        activateUnchecked(withField(
+                new Rewiring(withReview().step(SECOND, "permit", DIRECTOR))
+                        .onlyIf("Task_permit", "${amount > 50000000}")
+                        .files(),
+                "number",
+                "amount"));
+
+        assertThat(rehearse(stage).toString()).contains("«Requiere permiso»").doesNotContain("80.000.000");
+        assertThat(migrate(stage, "WAIVE")).containsExactly("FORM_CHANGED Task_review");
+        assertThatThrownBy(() -> creation.workOn(stage, "assess-environment"))
+                .hasMessage("problem.migration.catch-up-first");
+        creation.workOn(stage, "review", data -> data.put("amount", 80_000_000));
+        creation.workOn(stage, "assess-environment");
+        assertThat(creation.waiting(stage)).containsExactly("permit");
+    }
+
+    @Test
+    void theRehearsalNamesAFinishedStepThatIsAskedAgain() {
+        Stage stage = at("assess-environment");
+        activateUnchecked(new Rewiring(phase()).swapWithNext(FIRST).files());
+
+        assertThat(migrate(stage, "CATCH_UP")).containsExactly("TASK_ADDED " + FIRST);
+        creation.work(stage);
+        assertThat(creation.waiting(stage)).containsExactly("formulate-hypothesis");
+    }
+
+    @Test
+    void stepsWithNewIdsAreMatchedByTheirForms() {
+        activate(withReview().files());
+        Stage stage = at("review");
+        saveDraft(stage, Map.of("opinion", "A medias"));
+        activate(withReview()
+                .replace(FIRST, "Activity_first")
+                .replace("Task_review", "Activity_second")
+                .files());
+
+        assertThat(migrate(stage, "CATCH_UP")).containsExactly("DRAFT_KEPT Activity_second");
+        assertThat(creation.waiting(stage)).containsExactly("second");
+        assertThat(read(stage.director(), "/tasks/" + creation.open(stage).get(0).id()))
+                .contains("A medias");
+        activate(withReview().files());
+        assertThat(migrate(stage, "CATCH_UP")).containsExactly("DRAFT_KEPT Task_review");
+        reachesOneVote(stage);
+    }
+
+    @Test
+    void aReopenedStepDoesNotLoseItsForm() {
+        activate(withReview().files());
+        Stage stage = at("submit-milestone");
+        creation.work(stage);
+        creation.council(stage, Vote.RETURN);
+        creation.work(stage, data -> data.putArray("reopen").add("review"));
+        activate(Map.of());
+
+        assertThat(changes(rehearse(stage))).containsExactly("BLOCKED UserTask_ReworkStep");
+    }
+
+    @Test
     void aParallelBranchCanBeAddedAndRemoved() {
         Stage before = at("assess-environment");
         activateUnchecked(
@@ -394,13 +520,17 @@ class MigrationIT extends MigrationTestBase {
     }
 
     private static Map<String, String> withCheckbox(Map<String, String> files) {
+        return withField(files, "checkbox", "needsPermit");
+    }
+
+    private static Map<String, String> withField(Map<String, String> files, String type, String key) {
         files.computeIfPresent(
                 "forms/creation/review.form",
                 (name, form) -> form.replace(
                         "\"components\": [",
                         """
-                "components": [{"id": "Field_0", "type": "checkbox", "key": "needsPermit", "label": "Requiere permiso"},
-                """));
+                "components": [{"id": "Field_0", "type": "%s", "key": "%s", "label": "Requiere permiso"},
+                """.formatted(type, key)));
         return files;
     }
 

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.Activity;
+import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.ConditionExpression;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
@@ -16,6 +18,8 @@ import org.camunda.bpm.model.bpmn.instance.Gateway;
 import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+import org.camunda.bpm.model.bpmn.instance.TimeDuration;
+import org.camunda.bpm.model.bpmn.instance.TimerEventDefinition;
 import org.hito.testing.ChangedProcess;
 
 /** Changes the flows of a process. The result has no layout. */
@@ -48,10 +52,41 @@ final class Rewiring {
 
     Rewiring onlyIf(String id, String condition) {
         ExclusiveGateway gateway = before(node(id), ExclusiveGateway.class);
-        ConditionExpression expression = model.newInstance(ConditionExpression.class);
-        expression.setTextContent(condition);
-        gateway.getOutgoing().iterator().next().setConditionExpression(expression);
+        when(gateway.getOutgoing().iterator().next(), condition);
         gateway.setDefault(connect(gateway, node(id).getSucceedingNodes().singleResult()));
+        return this;
+    }
+
+    /** After the step, a gateway leads back to an earlier one. */
+    Rewiring sendBack(String id, String condition, String to) {
+        ExclusiveGateway gateway = before(node(id).getSucceedingNodes().singleResult(), ExclusiveGateway.class);
+        gateway.setDefault(gateway.getOutgoing().iterator().next());
+        when(connect(gateway, node(to)), condition);
+        return this;
+    }
+
+    /** The step that follows this one is only done in its place, when a timer interrupts it. */
+    Rewiring escalateToNext(String id) {
+        FlowNode next = node(id).getSucceedingNodes().singleResult();
+        redirect(node(id).getOutgoing().iterator().next(), next.getSucceedingNodes().singleResult());
+        TimeDuration duration = model.newInstance(TimeDuration.class);
+        duration.setTextContent("P400D");
+        TimerEventDefinition timer = model.newInstance(TimerEventDefinition.class);
+        timer.setTimeDuration(duration);
+        BoundaryEvent event = add(BoundaryEvent.class, "Timeout");
+        event.getEventDefinitions().add(timer);
+        event.setAttachedTo((Activity) node(id));
+        connect(event, next);
+        return this;
+    }
+
+    Rewiring swapWithNext(String id) {
+        SequenceFlow between = node(id).getOutgoing().iterator().next();
+        FlowNode next = between.getTarget();
+        SequenceFlow out = next.getOutgoing().iterator().next();
+        List.copyOf(node(id).getIncoming()).forEach(it -> redirect(it, next));
+        redirect(between, out.getTarget());
+        redirect(out, node(id));
         return this;
     }
 
@@ -81,6 +116,12 @@ final class Rewiring {
         return added;
     }
 
+    private void when(SequenceFlow flow, String condition) {
+        ConditionExpression expression = model.newInstance(ConditionExpression.class);
+        expression.setTextContent(condition);
+        flow.setConditionExpression(expression);
+    }
+
     private SequenceFlow connect(FlowNode from, FlowNode to) {
         SequenceFlow flow = add(SequenceFlow.class, from.getId() + "_" + to.getId());
         flow.setSource(from);
@@ -92,7 +133,7 @@ final class Rewiring {
 
     private static void redirect(SequenceFlow flow, FlowNode to) {
         flow.getTarget().getIncoming().remove(flow);
-        flow.setTarget(to);
+        flow.getDomElement().setAttribute("targetRef", to.getId());
         to.getIncoming().add(flow);
     }
 

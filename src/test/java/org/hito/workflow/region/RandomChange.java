@@ -9,6 +9,7 @@ import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowElement;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.Gateway;
 import org.camunda.bpm.model.bpmn.instance.InclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.IntermediateCatchEvent;
@@ -34,7 +35,9 @@ final class RandomChange {
         REMOVE,
         MOVE,
         PARALLELISE,
-        REDIRECT
+        REDIRECT,
+        RENAME,
+        ESCALATE
     }
 
     private static final List<Condition> CONDITIONS = List.of(
@@ -54,10 +57,11 @@ final class RandomChange {
     private final String description;
     private Map<String, Predicate<Answer>> consequences = Map.of();
 
-    RandomChange(String path, Random random) {
+    /** @param release a number that the added forms and elements carry, so that each release has its own */
+    RandomChange(String path, int release, Random random) {
         this.random = random;
-        this.model = new Redrawing(path);
-        this.question = "own" + model.process().getId().replace("-", "");
+        this.model = new Redrawing(path, 100 * release);
+        this.question = "own" + release + model.process().getId().replace("-", "");
         Kind kind = pick(List.of(Kind.values()));
         SequenceFlow flow = any(SequenceFlow.class);
         Activity step = pick(model.process().getChildElementsByType(Activity.class).stream()
@@ -92,6 +96,8 @@ final class RandomChange {
             }
             case PARALLELISE -> parallelise(step);
             case REDIRECT -> model.redirect(flow, step);
+            case RENAME -> step.setId("Activity_" + question);
+            case ESCALATE -> escalate(flow);
         }
     }
 
@@ -115,6 +121,12 @@ final class RandomChange {
         SequenceFlow back = model.connect(gateway, random.nextBoolean() ? review : anywhere);
         model.insert(back, model.step(question + "left"));
         consequences = Map.of(question + "left", condition(back));
+    }
+
+    private void escalate(SequenceFlow flow) {
+        UserTask review = model.step(question);
+        FlowNode next = model.insert(flow, review).getTarget();
+        model.insert(model.connect(model.timerOn(review, true), next), model.step(question + "late"));
     }
 
     private void parallelise(Activity step) {

@@ -2,6 +2,8 @@ package org.hito.workflow.region;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,14 +16,20 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.camunda.bpm.engine.ManagementService;
+import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.platform.StateMoved;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.Projects;
 import org.hito.testing.Depth;
 import org.hito.testing.ReleaseTestBase;
+import org.hito.workflow.history.HistoryCheck;
+import org.hito.workflow.region.Drawings.OpenTask;
 import org.hito.workflow.region.RandomChange.Answer;
 import org.hito.workflow.task.FormCommands;
+import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks.TaskView;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,15 +37,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Each seed changes ten models at random. The check rejects some changes; the others are activated together, and an initiative runs through
- * its creation, a project and a year on them. {@code -Dmodel.changes=500} plays more.
+ * A release changes ten models at random, and keeps the changes that the check accepts. An initiative then runs through
+ * its creation, a year and a project. {@code -Dmodel.changes=500} and {@code -Dmodel.histories=50} play more seeds, and
+ * {@code -Dmodel.first-seed=17} starts at that one.
  */
 class RandomModelChangesIT extends ReleaseTestBase {
 
     private static final Logger LOG = LoggerFactory.getLogger(RandomModelChangesIT.class);
+    private static final JsonMapper JSON = JsonMapper.shared();
     private static final List<String> MODELS = List.of(
             "creation/initiative-lifecycle",
             "creation/phase-mobilisation",
@@ -50,6 +63,11 @@ class RandomModelChangesIT extends ReleaseTestBase {
             "project/project-stage",
             "project/project-gate");
     private static final int MAX_MOVES = 400;
+    private static final int FIRST_SEED = Integer.getInteger("model.first-seed", 0);
+    private static final int RELEASES = 2;
+
+    /** On average, the active release changes once in so many moves. */
+    private static final int MOVES_PER_RELEASE = 7;
 
     @Autowired
     FormCommands commands;
@@ -61,52 +79,65 @@ class RandomModelChangesIT extends ReleaseTestBase {
     ManagementService jobs;
 
     @Autowired
+    RepositoryService repository;
+
+    @Autowired
+    HandleTask handle;
+
+    @Autowired
+    HistoryCheck history;
+
+    @Autowired
     JdbcClient jdbc;
 
-    private final Map<String, List<Answer>> answers = new HashMap<>();
+    private final List<RandomChange> changes = new ArrayList<>();
 
     static IntStream seeds() {
-        return IntStream.range(0, Integer.getInteger("model.changes", Depth.of(10, 40)) / MODELS.size());
+        return IntStream.range(0, Integer.getInteger("model.changes", Depth.of(10, 40)) / MODELS.size())
+                .map(it -> FIRST_SEED + it);
+    }
+
+    static IntStream histories() {
+        return IntStream.range(0, Integer.getInteger("model.histories", Depth.of(2, 500)))
+                .map(it -> FIRST_SEED + it);
     }
 
     @ParameterizedTest
     @MethodSource("seeds")
     void a_change_is_rejected_with_its_cause_or_runs_to_the_end_as_drawn(int seed) {
         Random random = new Random(new SplittableRandom(seed).nextLong());
-        List<RandomChange> accepted = MODELS.stream()
-                .map(it -> new RandomChange(it, random))
-                .filter(it -> isAccepted(seed, it))
-                .toList();
-        Map<String, String> files = new HashMap<>();
-        accepted.forEach(
-                it -> it.model.files().forEach((name, content) -> files.put(name, new String(content, UTF_8))));
-        activate(files);
+        activate(randomRelease(0, random));
 
-        Stage stage = creation.registered();
-        playUntilEndOf("initiative-lifecycle", stage, random);
-        assertThat(creation.initiative(stage).status()).hasToString("OPERATING");
-        playUntilEndOf("operating-year", stage, random);
-        assertThat(creation.trail(stage)).contains("operation.year-closed");
-        UUID project = propose(stage);
-        playUntilEndOf("project-gating", stage, random);
-        assertThat(projects.get(project).status()).hasToString("CLOSED");
-
-        for (RandomChange change : accepted) {
-            change.consequences().forEach((form, condition) -> assertThat(answersTo(form))
-                    .as("%s", change)
-                    .hasSameSizeAs(answersTo(change.question).stream()
-                            .filter(condition)
-                            .toList()));
-        }
+        new Life(seed, random, List.of()).play();
     }
 
-    private static boolean isAccepted(int seed, RandomChange change) {
+    @ParameterizedTest
+    @MethodSource("histories")
+    void work_runs_as_drawn_through_migrations_returns_and_going_back(int seed) {
+        Random random = new Random(new SplittableRandom(seed).split().nextLong());
+        List<UUID> choice = new ArrayList<>(List.of(releases.active().id()));
+        for (int release = 1; release <= RELEASES; release++) {
+            choice.add(activateUnchecked(randomRelease(release, random)).id());
+        }
+
+        new Life(seed, random, choice).play();
+    }
+
+    private Map<String, String> randomRelease(int number, Random random) {
+        Map<String, String> files = new HashMap<>();
+        for (String model : MODELS) {
+            RandomChange change = new RandomChange(model, number, random);
+            if (isAccepted(change)) {
+                changes.add(change);
+                change.model.files().forEach((name, content) -> files.put(name, new String(content, UTF_8)));
+            }
+        }
+        return files;
+    }
+
+    private static boolean isAccepted(RandomChange change) {
         List<ModelFault> faults = change.model.faults();
-        LOG.info(
-                "Seed {}: {}: {}",
-                seed,
-                change,
-                faults.stream().map(ModelFault::key).toList());
+        LOG.info("{}: {}", change, faults.stream().map(ModelFault::key).toList());
         for (ModelFault fault : faults) {
             assertThat(fault.key()).as("%s: %s", change, fault).isNotIn("file-incomplete", "bpmn-unreadable");
             assertThat(fault.message(Locale.forLanguageTag("es"))).isNotEqualTo(fault.message(Locale.ENGLISH));
@@ -114,38 +145,216 @@ class RandomModelChangesIT extends ReleaseTestBase {
         return faults.isEmpty();
     }
 
-    /** Makes any of the moves that are open in the first instance of the process, or in what it has called. */
-    private void playUntilEndOf(String process, Stage stage, Random random) {
-        String root = jdbc.sql(
-                        "SELECT proc_inst_id_ FROM act_ru_variable v JOIN act_re_procdef d ON d.id_ = v.proc_def_id_ WHERE v.text_ = ? AND d.key_ = ?")
-                .params(stage.initiative().toString(), process)
-                .query(String.class)
-                .single();
-        for (int move = 0; !idsUnder(root, "SELECT id FROM tree").isEmpty(); move++) {
-            List<Runnable> moves = moves(root, stage, random);
-            assertThat(moves)
-                    .as("moves in %s at %s", process, idsUnder(root, "SELECT act_id_ FROM tree"))
-                    .isNotEmpty();
-            assertThat(move).isLessThan(MAX_MOVES);
-            moves.get(random.nextInt(moves.size())).run();
-        }
-    }
+    /** One initiative, whose moves are chosen at random. */
+    private final class Life {
 
-    private List<Runnable> moves(String root, Stage stage, Random random) {
-        List<Runnable> moves = new ArrayList<>();
-        List<String> tasks = idsUnder(root, "SELECT t.id_ FROM act_ru_task t JOIN tree ON tree.id = t.execution_id_");
-        creation.open(stage).stream()
-                .filter(it -> tasks.contains(it.id()))
-                .sorted(Comparator.comparing(TaskView::definition))
-                .forEach(task -> moves.add(() -> creation.work(stage, task, data -> answer(data, random))));
-        idsUnder(
-                        root,
-                        "SELECT j.id_ FROM act_ru_job j JOIN tree ON tree.id = j.execution_id_ WHERE j.handler_cfg_ LIKE '%Own%' ORDER BY j.handler_cfg_")
-                .forEach(timer -> moves.add(() -> jobs.executeJob(timer)));
-        if (idsUnder(root, "SELECT act_id_ FROM tree").contains("UserTask_VoteOnMilestone")) {
-            moves.add(() -> creation.council(stage, random.nextInt(4) == 0 ? Vote.RETURN : Vote.APPROVE));
+        private final int seed;
+        private final Random random;
+        private final List<UUID> choice;
+        private final Stage stage = creation.registered();
+        private final Drawings drawings = new Drawings(jdbc, repository, stage.initiative());
+        private final String path = "/initiatives/" + stage.initiative();
+        private final List<String> log = new ArrayList<>();
+
+        /** @param choice the releases between which the community goes back and forth */
+        Life(int seed, Random random, List<UUID> choice) {
+            this.seed = seed;
+            this.random = random;
+            this.choice = choice;
         }
-        return moves;
+
+        void play() {
+            try {
+                playUntilEndOf("initiative-lifecycle");
+                assertThat(creation.initiative(stage).status()).hasToString("OPERATING");
+                playUntilEndOf("operating-year");
+                assertThat(creation.trail(stage)).contains("operation.year-closed");
+                UUID project = propose();
+                playUntilEndOf("project-gating");
+                assertThat(projects.get(project).status()).hasToString("CLOSED");
+
+                assertListsOpen();
+                drawings.assertNoStepLeftOut();
+                assertThat(history.of(List.of(stage.initiative().toString(), project.toString()), List.of()))
+                        .isEmpty();
+            } catch (RuntimeException | AssertionError failure) {
+                throw new AssertionError(
+                        "Seed %d: %s%nChanges: %s%nMoves: %s".formatted(seed, failure, changes, log), failure);
+            }
+        }
+
+        /** Makes any of the moves that are open in the first instance of the process, or in what it has called. */
+        private void playUntilEndOf(String process) {
+            String root = jdbc.sql(
+                            """
+                            SELECT proc_inst_id_ FROM act_ru_variable v JOIN act_re_procdef d ON d.id_ = v.proc_def_id_
+                            WHERE v.text_ = ? AND d.key_ = ?
+                            """)
+                    .params(stage.initiative().toString(), process)
+                    .query(String.class)
+                    .single();
+            for (int move = 0; !idsUnder(root, "SELECT id FROM tree").isEmpty(); move++) {
+                List<Runnable> moves = moves(root);
+                assertThat(moves)
+                        .as("moves in %s at %s", process, idsUnder(root, "SELECT act_id_ FROM tree"))
+                        .isNotEmpty();
+                assertThat(move).isLessThan(MAX_MOVES);
+                if (!choice.isEmpty() && random.nextInt(MOVES_PER_RELEASE) == 0) {
+                    changeRelease();
+                } else {
+                    pick(moves).run();
+                }
+            }
+        }
+
+        private List<Runnable> moves(String root) {
+            List<Runnable> moves = new ArrayList<>();
+            List<String> tasks =
+                    idsUnder(root, "SELECT t.id_ FROM act_ru_task t JOIN tree ON tree.id = t.execution_id_");
+            creation.open(stage).stream()
+                    .filter(it -> tasks.contains(it.id()))
+                    .sorted(Comparator.comparing(TaskView::definition))
+                    .forEach(task -> moves.add(() -> work(task)));
+            idsUnder(
+                            root,
+                            """
+                            SELECT j.id_ FROM act_ru_job j JOIN tree ON tree.id = j.execution_id_
+                            WHERE j.handler_cfg_ LIKE '%Own%' ORDER BY j.handler_cfg_
+                            """)
+                    .forEach(timer -> moves.add(() -> {
+                        log.add("timer");
+                        jobs.executeJob(timer);
+                    }));
+            if (idsUnder(root, "SELECT act_id_ FROM tree").contains("UserTask_VoteOnMilestone")) {
+                moves.add(this::vote);
+            }
+            return moves;
+        }
+
+        private void vote() {
+            Vote vote = random.nextInt(4) == 0 ? Vote.RETURN : Vote.APPROVE;
+            log.add(vote.name());
+            creation.council(stage, vote);
+        }
+
+        private void work(TaskView view) {
+            List<OpenTask> before = drawings.openTasks();
+            OpenTask task = before.stream()
+                    .filter(it -> it.id().equals(view.id()))
+                    .findFirst()
+                    .orElseThrow();
+            log.add((task.catchUp() ? "catch up on " : "") + task.form());
+            Answer answer = new Answer(random.nextBoolean(), random.nextInt(11), pick(List.of("LOW", "HIGH")));
+            try {
+                creation.work(stage, view, data -> fill(task, answer, data));
+            } catch (StateMoved rejected) {
+                assertThat(rejected).hasMessage("problem.migration.catch-up-first");
+                assertThat(before).anyMatch(OpenTask::catchUp);
+                return;
+            }
+            List<OpenTask> opened = new ArrayList<>(drawings.openTasks());
+            opened.removeAll(before);
+            drawings.assertFollow(task, opened);
+            if (!task.element().equals("UserTask_ReworkStep")) {
+                assertConsequences(task, answer, opened);
+            }
+            if (task.form().equals("answer-remarks")) {
+                assertListsOpen();
+            }
+        }
+
+        private void fill(OpenTask task, Answer answer, ObjectNode data) {
+            String form = task.form();
+            if (form.startsWith("own")) {
+                data.put(form + "Ticked", answer.ticked())
+                        .put(form + "Amount", answer.amount())
+                        .put(form + "Risk", answer.risk());
+            } else if (form.equals("answer-remarks")) {
+                ArrayNode reopen = data.putArray("reopen");
+                creation.as(stage.director(), () -> handle.form(task.id())).schema().field("reopen").stream()
+                        .flatMap(it -> it.options().stream())
+                        .filter(it -> it.value().startsWith("own") || random.nextInt(6) == 0)
+                        .forEach(it -> reopen.add(it.value()));
+            }
+        }
+
+        private void assertConsequences(OpenTask task, Answer answer, List<OpenTask> opened) {
+            changes.stream()
+                    .filter(it -> it.question.equals(task.form()))
+                    .forEach(change -> change.consequences().forEach((form, condition) -> assertThat(opened)
+                            .as("%s after %s", form, answer)
+                            .filteredOn(it -> it.form().equals(form))
+                            .hasSize(condition.test(answer) && !isWaived(task, change, form) ? 1 : 0)));
+        }
+
+        /** A later migration can waive the steps that follow an open catch-up task. */
+        private boolean isWaived(OpenTask task, RandomChange change, String form) {
+            return task.catchUp()
+                    && drawings.openTasks().stream().noneMatch(it -> it.form().equals(form))
+                    && change.model.process().getChildElementsByType(UserTask.class).stream()
+                            .anyMatch(it -> form.equals(it.getCamundaFormRef()) && drawings.isWaived(it.getId()));
+        }
+
+        /** Goes back or forward to another release, and mostly migrates to it. */
+        private void changeRelease() {
+            UUID active = releases.active().id();
+            UUID release = pick(choice);
+            log.add("release " + choice.indexOf(release));
+            if (!release.equals(active)) {
+                creation.inTransaction(() -> activation.execute(releases.get(release)));
+            }
+            if (random.nextInt(4) > 0) {
+                migrate(release, random.nextInt(4) == 0 ? "WAIVE" : "CATCH_UP");
+            }
+            assertListsOpen();
+        }
+
+        private void migrate(UUID release, String skipped) {
+            JsonNode rehearsal = call("/migration/rehearsal", Map.of("release", release));
+            List<String> effects = rehearsal
+                    .path("changes")
+                    .valueStream()
+                    .filter(it -> !it.path("kind").asString().equals("PROCESS_MIGRATED"))
+                    .map(it -> it.path("kind").asString() + " " + it.path("element").asString())
+                    .toList();
+            log.add(skipped + effects);
+            if (rehearsal.path("possible").asBoolean()) {
+                assertThat(call("/migration", Map.of("release", release, "grounds", "Cambio", "skipped", skipped)))
+                        .isEqualTo(rehearsal);
+            } else {
+                assertThat(rehearsal.toString()).as("a technical failure").doesNotContain("servidor");
+            }
+        }
+
+        private void assertListsOpen() {
+            for (String list : List.of("/tasks", path, "/api/tasks", "/api" + path + "/processes")) {
+                var person = list.startsWith("/api") ? as.person(stage.director()) : as.visitor(stage.director());
+                org.hito.testing.Answer.of(mvc, 200, get(list).with(person));
+            }
+        }
+
+        private JsonNode call(String command, Map<String, ?> body) {
+            return JSON.readTree(org.hito.testing.Answer.of(
+                    mvc,
+                    200,
+                    post("/api" + path + command).with(as.person(stage.director())),
+                    JSON.writeValueAsString(body)));
+        }
+
+        private <T> T pick(List<T> options) {
+            return options.get(random.nextInt(options.size()));
+        }
+
+    private UUID propose() {
+        return creation.as(stage.director(), () -> {
+            var form = creation.inTransaction(() -> commands.form(ProposeProjectStart.class, stage.initiative()));
+            return commands.submit(
+                            ProposeProjectStart.class,
+                            stage.initiative(),
+                            stage.client().answer(form.schema(), form.initial()))
+                    .id();
+        });
+    }
     }
 
     private List<String> idsUnder(String root, String query) {
@@ -159,35 +368,5 @@ class RandomModelChangesIT extends ReleaseTestBase {
                 .param(root)
                 .query(String.class)
                 .list();
-    }
-
-    private void answer(ObjectNode data, Random random) {
-        data.propertyNames().stream()
-                .filter(it -> it.endsWith("Ticked"))
-                .findFirst()
-                .ifPresent(key -> {
-                    String form = key.replace("Ticked", "");
-                    Answer answer =
-                            new Answer(random.nextBoolean(), random.nextInt(11), random.nextBoolean() ? "LOW" : "HIGH");
-                    data.put(key, answer.ticked())
-                            .put(form + "Amount", answer.amount())
-                            .put(form + "Risk", answer.risk());
-                    answersTo(form).add(answer);
-                });
-    }
-
-    private List<Answer> answersTo(String form) {
-        return answers.computeIfAbsent(form, it -> new ArrayList<>());
-    }
-
-    private UUID propose(Stage stage) {
-        return creation.as(stage.director(), () -> {
-            var form = creation.inTransaction(() -> commands.form(ProposeProjectStart.class, stage.initiative()));
-            return commands.submit(
-                            ProposeProjectStart.class,
-                            stage.initiative(),
-                            stage.client().answer(form.schema(), form.initial()))
-                    .id();
-        });
     }
 }

@@ -45,6 +45,12 @@ final class Redrawing {
 
     /** @param path such as {@code creation/phase-strategy} */
     Redrawing(String path) {
+        this(path, 0);
+    }
+
+    /** @param firstId keeps the ids of added elements apart from those of another release */
+    Redrawing(String path, int firstId) {
+        ids = firstId;
         this(path, new String(ShippedModels.files().get("bpmn/" + path + ".bpmn"), UTF_8));
     }
 

@@ -1,0 +1,64 @@
+package org.hito.workflow.migration;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.camunda.bpm.model.bpmn.instance.EventBasedGateway;
+import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+
+/** Decides which flows leave an element. Choices that the instance has made are kept, and new conditions are evaluated. */
+final class Choices {
+
+    private final Collection<SequenceFlow> taken;
+    private final Replay.Facts facts;
+
+    /** @param taken the flows that the instance took, in the model that it has followed */
+    Choices(Collection<SequenceFlow> taken, Replay.Facts facts) {
+        this.taken = taken;
+        this.facts = facts;
+    }
+
+    List<SequenceFlow> at(FlowNode node) {
+        List<SequenceFlow> flows = FlowGraph.outgoing(node);
+        if (!(node instanceof EventBasedGateway)
+                && flows.stream().allMatch(it -> FlowGraph.condition(it).isEmpty())) {
+            return flows;
+        }
+        List<SequenceFlow> before = taken.stream()
+                .filter(it -> it.getSource().getId().equals(node.getId()))
+                .toList();
+        List<SequenceFlow> chosen = new ArrayList<>(counterparts(before, flows));
+        List<SequenceFlow> settled = chosen.isEmpty()
+                ? List.of()
+                : counterparts(before.get(0).getSource().getOutgoing(), flows);
+        String fallback = node.getAttributeValue("default");
+        for (SequenceFlow flow : flows) {
+            if (!settled.contains(flow) && !flow.getId().equals(fallback) && holds(flow)) {
+                chosen.add(flow);
+                if (node instanceof ExclusiveGateway) {
+                    break;
+                }
+            }
+        }
+        if (!chosen.isEmpty()) {
+            return chosen;
+        }
+        return flows.stream()
+                .filter(it -> fallback == null || it.getId().equals(fallback))
+                .toList();
+    }
+
+    /** In doubt a step counts as required. */
+    private boolean holds(SequenceFlow flow) {
+        String condition = FlowGraph.condition(flow);
+        return condition.isEmpty() || facts.evaluate(condition).orElse(true);
+    }
+
+    private static List<SequenceFlow> counterparts(Collection<SequenceFlow> old, List<SequenceFlow> flows) {
+        return old.stream()
+                .flatMap(it -> FlowGraph.counterpart(it, flows).stream())
+                .toList();
+    }
+}
