@@ -327,7 +327,7 @@ class RandomModelChangesIT extends ReleaseTestBase {
         }
 
         private void assertListsOpen() {
-            for (String list : List.of("/tasks", path, "/api/tasks", "/api" + path + "/processes")) {
+            for (String list : List.of("/inbox", path, "/api/tasks", "/api" + path + "/processes")) {
                 var person = list.startsWith("/api") ? as.person(stage.director()) : as.visitor(stage.director());
                 org.hito.testing.Answer.of(mvc, 200, get(list).with(person));
             }

@@ -50,8 +50,8 @@ final class Redrawing {
 
     /** @param firstId keeps the ids of added elements apart from those of another release */
     Redrawing(String path, int firstId) {
-        ids = firstId;
         this(path, new String(ShippedModels.files().get("bpmn/" + path + ".bpmn"), UTF_8));
+        ids = firstId;
     }
 
     /** A process of the chamber's own that leads from "Start" to "End". */
