@@ -1,4 +1,5 @@
 package org.hito.modelling.migration;
+import org.camunda.bpm.engine.runtime.ProcessInstance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -35,6 +36,12 @@ class MigrationIT extends MigrationTestBase {
 
     @Autowired
     ManagementService jobs;
+
+    @Autowired
+    RuntimeService runtime;
+
+    @Autowired
+    OutdatedWork outdated;
 
     @Autowired
     ModelsUsed modelsUsed;
@@ -465,6 +472,37 @@ class MigrationIT extends MigrationTestBase {
         assertThat(modelsUsed.of(item)).isEqualTo(before).anyMatch(it -> it.startsWith("initiative-lifecycle:"));
         activate(Map.of());
         assertThat(migrate(stage, "CATCH_UP")).isEmpty();
+    }
+
+    @Test
+    void anOpenRequestIsNeitherMigratedNorOutdated() {
+        Map<String, String> files = new HashMap<>(Map.of(
+                "bpmn/requests/trip.bpmn",
+                Bpmn.convertToString(Bpmn.createExecutableProcess("trip")
+                        .startEvent()
+                        .intermediateCatchEvent()
+                        .timerWithDuration("P400D")
+                        .endEvent()
+                        .done())));
+        activateUnchecked(files);
+        Stage stage = at("formulate-hypothesis");
+        Map<String, Object> variables = Map.of("initiativeId", stage.initiative().toString());
+        ProcessInstance request = creation.as(
+                stage.director(),
+                () -> creation.inTransaction(() -> runtime.startProcessInstanceByKey("trip", "trip", variables)));
+        files.putAll(withReview().files());
+        activateUnchecked(files);
+
+        migrate(stage, "CATCH_UP");
+        assertThat(outdated.existsIn(stage.initiative())).isFalse();
+        assertThat(runtime.createProcessInstanceQuery()
+                        .processDefinitionId(request.getProcessDefinitionId())
+                        .count())
+                .isOne();
+        creation.inTransaction(() -> {
+            runtime.deleteProcessInstance(request.getId(), "");
+            return request;
+        });
     }
 
     @Test

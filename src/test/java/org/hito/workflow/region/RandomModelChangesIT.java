@@ -65,6 +65,7 @@ class RandomModelChangesIT extends ReleaseTestBase {
     private static final int MAX_MOVES = 400;
     private static final int FIRST_SEED = Integer.getInteger("model.first-seed", 0);
     private static final int RELEASES = 2;
+    private static final int ATTEMPTS = 2;
 
     /** On average, the active release changes once in so many moves. */
     private static final int MOVES_PER_RELEASE = 7;
@@ -106,7 +107,7 @@ class RandomModelChangesIT extends ReleaseTestBase {
     @MethodSource("seeds")
     void a_change_is_rejected_with_its_cause_or_runs_to_the_end_as_drawn(int seed) {
         Random random = new Random(new SplittableRandom(seed).nextLong());
-        activate(randomRelease(0, random));
+        activate(randomRelease(0, 1, random));
 
         new Life(seed, random, List.of()).play();
     }
@@ -117,20 +118,24 @@ class RandomModelChangesIT extends ReleaseTestBase {
         Random random = new Random(new SplittableRandom(seed).split().nextLong());
         List<UUID> choice = new ArrayList<>(List.of(releases.active().id()));
         for (int release = 1; release <= RELEASES; release++) {
-            choice.add(activateUnchecked(randomRelease(release, random)).id());
+            choice.add(activateUnchecked(randomRelease(release, ATTEMPTS, random)).id());
         }
 
         new Life(seed, random, choice).play();
     }
 
-    private Map<String, String> randomRelease(int number, Random random) {
+    /** @param attempts how many changes are tried on each model until the check accepts one */
+    private Map<String, String> randomRelease(int number, int attempts, Random random) {
         Map<String, String> files = new HashMap<>();
         for (String model : MODELS) {
-            RandomChange change = new RandomChange(model, number, random);
-            if (isAccepted(change)) {
-                changes.add(change);
-                change.model.files().forEach((name, content) -> files.put(name, new String(content, UTF_8)));
-            }
+            Stream.generate(() -> new RandomChange(model, number, random))
+                    .limit(attempts)
+                    .filter(RandomModelChangesIT::isAccepted)
+                    .findFirst()
+                    .ifPresent(change -> {
+                        changes.add(change);
+                        change.model.files().forEach((name, content) -> files.put(name, new String(content, UTF_8)));
+                    });
         }
         return files;
     }
@@ -269,6 +274,8 @@ class RandomModelChangesIT extends ReleaseTestBase {
                 data.put(form + "Ticked", answer.ticked())
                         .put(form + "Amount", answer.amount())
                         .put(form + "Risk", answer.risk());
+            } else if (form.equals("decide-gate") && random.nextInt(5) == 0) {
+                data.put("decision", "RECYCLE").put("grounds", "Faltan datos");
             } else if (form.equals("answer-remarks")) {
                 ArrayNode reopen = data.putArray("reopen");
                 creation.as(stage.director(), () -> handle.form(task.id())).schema().field("reopen").stream()
@@ -306,7 +313,6 @@ class RandomModelChangesIT extends ReleaseTestBase {
             if (random.nextInt(4) > 0) {
                 migrate(release, random.nextInt(4) == 0 ? "WAIVE" : "CATCH_UP");
             }
-            assertListsOpen();
         }
 
         private void migrate(UUID release, String skipped) {
@@ -321,6 +327,9 @@ class RandomModelChangesIT extends ReleaseTestBase {
             if (rehearsal.path("possible").asBoolean()) {
                 assertThat(call("/migration", Map.of("release", release, "grounds", "Cambio", "skipped", skipped)))
                         .isEqualTo(rehearsal);
+                if (!effects.isEmpty()) {
+                    assertListsOpen();
+                }
             } else {
                 assertThat(rehearsal.toString()).as("a technical failure").doesNotContain("servidor");
             }
