@@ -47,7 +47,7 @@ class AnswerConditions {
     }
 
     List<Offer> all(DraftFile process) {
-        return offers(process, process.xml().all("userTask"));
+        return offers(process, withForms(process.xml()).toList());
     }
 
     /** Conditions on the answers of the task and of the tasks that are always done before it. */
@@ -55,9 +55,26 @@ class AnswerConditions {
         ModelXml model = process.xml();
         return offers(
                 process,
-                model.all("userTask").stream()
+                withForms(model)
                         .filter(it -> !reachedWithout(model, ModelXml.id(it)).contains(task))
                         .toList());
+    }
+
+    /** Whether every answer of the process that the expression reads is always given by the end of the task. */
+    boolean areAnswered(DraftFile process, String task, String expression) {
+        Set<String> missing = keys(all(process));
+        missing.removeAll(keys(after(process, task)));
+        return Stream.of(expression.split("\\W+")).noneMatch(missing::contains);
+    }
+
+    private static Set<String> keys(List<Offer> offers) {
+        return offers.stream()
+                .map(it -> it.expression().replaceAll("^!| .*", ""))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static Stream<Element> withForms(ModelXml model) {
+        return model.all("*").stream().filter(it -> it.hasAttributeNS(ModelXml.CAMUNDA, "formRef"));
     }
 
     /** The elements that a process can reach without completing the task. */
@@ -72,6 +89,7 @@ class AnswerConditions {
                 .map(ModelXml::id)
                 .collect(Collectors.toCollection(HashSet::new));
         sources.remove(task);
+        reached.remove(task);
         int known;
         do {
             known = reached.size();

@@ -8,18 +8,25 @@ import org.hito.council.item.Item;
 import org.hito.form.FieldType;
 import org.hito.form.FormSchema;
 import org.hito.form.FormTexts;
+import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Rewords a question and its options in both languages, and makes it required or optional. */
+/** Rewords a question and its options in both languages, and makes it required or optional. An own question can gain options. */
 @Component
+@Order(0)
 class ChangeQuestion implements GuidedChange {
 
     private final DraftTexts texts;
 
     ChangeQuestion(DraftTexts texts) {
         this.texts = texts;
+    }
+
+    @Override
+    public String key() {
+        return "question";
     }
 
     @Override
@@ -58,6 +65,8 @@ class ChangeQuestion implements GuidedChange {
         }
         FormSchema form = texts.editorForm("question");
         form = initial.has("options") ? form : form.without("options");
+        boolean standard = file.shipped().exists() && file.shipped().json().questions().containsKey(path);
+        form = initial.has("options") && !standard ? form : form.without("newOptions", "newOptionsEnglish");
         return new Prompt(isAnswered(field) ? form : form.without("required"), initial);
     }
 
@@ -86,6 +95,11 @@ class ChangeQuestion implements GuidedChange {
                 option.set("label", answer.path("label"));
                 english.put(optionKey(key, option), answer.path("labelEnglish").asString(""));
             }
+        }
+        for (Wording label : Wording.of(answers, "newOptions").lines()) {
+            String value = FormJson.freeValue(field, label.spanish());
+            field.withArrayProperty("values").addObject().put("value", value).put("label", label.spanish());
+            english.put(key + "." + value, label.english());
         }
         return texts.withEnglish(file.withContent(form.bytes()), english);
     }

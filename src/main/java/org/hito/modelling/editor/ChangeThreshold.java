@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.hito.council.item.Item;
 import org.hito.form.FormTexts;
 import org.hito.platform.NotFound;
+import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 import org.w3c.dom.Element;
 import tools.jackson.databind.node.ArrayNode;
@@ -18,6 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Changes a number in a decision table. Complementary cells, such as {@code >= 3} and {@code < 3}, change together. */
 @Component
+@Order(0)
 class ChangeThreshold implements GuidedChange {
 
     private static final Pattern NUMBER_CELL = Pattern.compile("([<>]=?|)\\s*(-?\\d{1,15}(?:\\.\\d{1,6})?)");
@@ -35,6 +37,11 @@ class ChangeThreshold implements GuidedChange {
 
     ChangeThreshold(DraftTexts texts) {
         this.texts = texts;
+    }
+
+    @Override
+    public String key() {
+        return "threshold";
     }
 
     @Override

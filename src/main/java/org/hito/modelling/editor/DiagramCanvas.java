@@ -2,7 +2,9 @@ package org.hito.modelling.editor;
 
 import java.awt.Point;
 import java.awt.Rectangle;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,10 +31,7 @@ final class DiagramCanvas {
     private static final String DC = "http://www.omg.org/spec/DD/20100524/DC";
     private static final String DI = "http://www.omg.org/spec/DD/20100524/DI";
     private static final String ELEMENT = "bpmnElement";
-    private static final int LABEL_WIDTH = 90;
-    private static final int LABEL_MARGIN = 5;
-    private static final int LINE_HEIGHT = 14;
-    private static final int LINE_LENGTH = 14;
+    private static final int EVENT = 36;
 
     private final ModelXml model;
 
@@ -56,18 +55,64 @@ final class DiagramCanvas {
         return nodes().map(it -> (int) boundsOf(it).getCenterY()).distinct();
     }
 
-    /** Whether no node and no flow but the ignored one touches the area. A container may surround it. */
-    boolean isFree(Rectangle area, Element ignoredFlow) {
-        return nodes().map(DiagramCanvas::boundsOf).noneMatch(area::intersects)
+    /** Whether no node and no flow but the ignored one touches the area. A container of the neighbour may do so. */
+    boolean isFree(Rectangle area, Element neighbour, String ignoredFlow) {
+        return shapes().stream().noneMatch(area::intersects)
                 && model.all("BPMNEdge").stream()
-                        .filter(it -> !it.getAttribute(ELEMENT).equals(ModelXml.id(ignoredFlow)))
+                        .filter(it -> !it.getAttribute(ELEMENT).equals(ignoredFlow))
                         .map(DiagramCanvas::pointsOf)
                         .noneMatch(it -> crosses(it, area))
                 && model.where("BPMNShape", "isExpanded", "true").stream()
                         .map(DiagramCanvas::boundsOf)
-                        .noneMatch(it -> it.intersects(area)
-                                && !it.contains(bounds(model.where("*", "id", ignoredFlow.getAttribute("sourceRef"))
-                                        .get(0))));
+                        .noneMatch(it -> it.intersects(area) && !it.contains(bounds(neighbour)));
+    }
+
+    /** Whether no node and no bend lies between two positions. */
+    boolean isEmpty(Axis axis, int from, int to) {
+        return Stream.concat(nodes().map(it -> ModelXml.firstBelow(it, "Bounds")), model.all("waypoint").stream())
+                .noneMatch(it -> number(it, axis.position) < to
+                        && number(it, axis.position) + (it.hasAttribute(axis.size) ? number(it, axis.size) : 0) > from);
+    }
+
+    List<Rectangle> shapes() {
+        return nodes().map(DiagramCanvas::boundsOf).toList();
+    }
+
+    List<Rectangle> containers() {
+        return model.all("BPMNShape").stream()
+                .filter(DiagramCanvas::isContainer)
+                .map(DiagramCanvas::boundsOf)
+                .toList();
+    }
+
+    List<Rectangle> labels() {
+        return model.all("BPMNLabel").stream()
+                .filter(it -> !ModelXml.below(it, "Bounds").isEmpty())
+                .map(DiagramCanvas::boundsOf)
+                .toList();
+    }
+
+    /** The routes of the sequence flows that are drawn. */
+    Map<Element, List<Point>> routes() {
+        Map<Element, List<Point>> routes = new LinkedHashMap<>();
+        model.all("sequenceFlow").forEach(flow -> drawing(flow).ifPresent(it -> routes.put(flow, pointsOf(it))));
+        return routes;
+    }
+
+    void erase(Element element) {
+        drawing(element).ifPresent(ModelXml::detach);
+    }
+
+    /** Draws a node in the usual size of its type. */
+    void drawNode(Element node, int centreX, int centreY) {
+        String type = node.getLocalName();
+        int side = type.endsWith("Gateway") ? StepLayout.GATEWAY : type.endsWith("Event") ? EVENT : 0;
+        int width = side > 0 ? side : StepLayout.TASK_WIDTH;
+        int height = side > 0 ? side : StepLayout.TASK_HEIGHT;
+        Element shape = drawShape(node, new Rectangle(centreX - width / 2, centreY - height / 2, width, height));
+        if (type.equals("exclusiveGateway")) {
+            shape.setAttribute("isMarkerVisible", "true");
+        }
     }
 
     static boolean crosses(List<Point> route, Rectangle area) {
@@ -107,25 +152,26 @@ final class DiagramCanvas {
         return shape;
     }
 
-    /** Leaves out the points at which the route does not turn. */
     void drawEdge(Element flow, List<Point> route) {
         Element edge = redraw(flow, "BPMNEdge");
-        Point last = route.get(0);
-        for (int i = 0; i < route.size(); i++) {
-            Point point = route.get(i);
-            if (i == 0 || i == route.size() - 1 || !isStraight(last, point, route.get(i + 1))) {
-                appendPoint(edge, DI, "waypoint", point);
-                last = point;
-            }
-        }
+        corners(route).forEach(it -> appendPoint(edge, DI, "waypoint", it));
     }
 
-    void drawLabel(Element element, Point anchor, boolean above) {
-        int height = LINE_HEIGHT * (1 + element.getAttribute("name").length() / LINE_LENGTH);
-        int top = above ? anchor.y - LABEL_MARGIN - height : anchor.y + LABEL_MARGIN;
-        appendBounds(
-                model.append(drawing(element).orElseThrow(), "BPMNLabel"),
-                new Rectangle(anchor.x - LABEL_WIDTH / 2, top, LABEL_WIDTH, height));
+    /** Leaves out the points at which the route does not turn. */
+    static List<Point> corners(List<Point> route) {
+        List<Point> corners = new ArrayList<>(List.of(route.get(0)));
+        for (int i = 1; i < route.size(); i++) {
+            if (i == route.size() - 1 || !isStraight(corners.get(corners.size() - 1), route.get(i), route.get(i + 1))) {
+                corners.add(route.get(i));
+            }
+        }
+        return corners;
+    }
+
+    void drawLabel(Element element, Rectangle bounds) {
+        Element drawing = drawing(element).orElseThrow();
+        ModelXml.below(drawing, "BPMNLabel").forEach(ModelXml::detach);
+        appendBounds(model.append(drawing, "BPMNLabel"), bounds);
     }
 
     /** The id of the node at which the point starts or ends its edge; empty for a bend. */

@@ -3,10 +3,12 @@ package org.hito.modelling.editor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +17,8 @@ import org.hito.form.FormSchemaRefused;
 import org.hito.platform.NotFound;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.ModelFiles;
+import org.hito.workflow.region.ProtectedElements;
+import org.hito.workflow.region.TaskAssignment;
 import org.w3c.dom.Element;
 
 /**
@@ -32,6 +36,7 @@ record DraftFile(String name, SortedMap<String, byte[]> own) {
 
     private static final Pattern EDITABLE = Pattern.compile("(bpmn|forms)/[^/]+/[^/]+\\.(bpmn|dmn|form)");
     private static final SortedMap<String, byte[]> SHIPPED = ShippedModels.files();
+    private static final Map<String, Set<String>> PROTECTED = new ConcurrentHashMap<>();
 
     static List<DraftFile> all(SortedMap<String, byte[]> own) {
         return Stream.concat(SHIPPED.keySet().stream(), own.keySet().stream())
@@ -72,6 +77,44 @@ record DraftFile(String name, SortedMap<String, byte[]> own) {
         return new DraftFile(name, new TreeMap<>());
     }
 
+    /** This file in the draft of the other one. */
+    DraftFile in(DraftFile other) {
+        return new DraftFile(name, other.own);
+    }
+
+    /** Whether it is a process that people start themselves. */
+    boolean isRequest() {
+        return type() == Type.PROCESS
+                && !SHIPPED.containsKey(name)
+                && xml().first("process").hasAttributeNS(ModelXml.CAMUNDA, "candidateStarterGroups");
+    }
+
+    /** Whether it is a process that a chamber may add steps to. */
+    boolean acceptsSteps() {
+        return type() == Type.PROCESS && TaskAssignment.isExtensible(id());
+    }
+
+    /** Whether the task has a form of the chamber's own. */
+    boolean isOwnStep(Element task) {
+        DraftFile form = formOf(task);
+        return ProcessGraph.is(task, "userTask") && form.exists() && !SHIPPED.containsKey(form.name);
+    }
+
+    /** Whether the task may be repeated, moved and removed: an own step, or a questionnaire of a phase. */
+    boolean isFreeStep(Element task) {
+        return isOwnStep(task)
+                || (isPhase()
+                        && ProcessGraph.is(task, "userTask")
+                        && formOf(task).exists()
+                        && !PROTECTED
+                                .computeIfAbsent(name, it -> ProtectedElements.of(it, SHIPPED))
+                                .contains(ModelXml.id(task)));
+    }
+
+    boolean isPhase() {
+        return SHIPPED.containsKey(name) && id().startsWith("phase-");
+    }
+
     /** A form in the folder that this file's tasks take their forms from. */
     DraftFile formNamed(String id) {
         return new DraftFile("forms/" + folder() + "/" + id + ".form", own);
@@ -81,10 +124,15 @@ record DraftFile(String name, SortedMap<String, byte[]> own) {
         return formNamed(task.getAttributeNS(ModelXml.CAMUNDA, "formRef"));
     }
 
-    /** An id that no file of the draft has. */
+    /** An id for this title that no file of the draft has. */
     String freeFileId(String title) {
+        return freeId(Identifiers.kebabCase(title));
+    }
+
+    /** The wanted id, with a number if a file of the draft has it. */
+    String freeId(String wanted) {
         Set<String> taken = all(own).stream().map(DraftFile::id).collect(Collectors.toSet());
-        return Identifiers.unique(Identifiers.kebabCase(title), taken::contains);
+        return Identifiers.unique(wanted, taken::contains);
     }
 
     byte[] content() {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -40,6 +41,34 @@ class DraftTexts {
     /** A text of the editor itself, in the user's language. */
     String message(String key, Object... arguments) {
         return messages.getMessage("model-editor." + key, arguments, LocaleContextHolder.getLocale());
+    }
+
+    /** A text that the editor writes into a model or a form. */
+    Wording wording(String key) {
+        return new Wording(
+                messages.getMessage("model-editor." + key, null, Locale.forLanguageTag("es")),
+                messages.getMessage("model-editor." + key, null, Locale.ENGLISH));
+    }
+
+    ProcessGraph graph(DraftFile process) {
+        return new ProcessGraph(process.xml(), english(process));
+    }
+
+    /** The process with the English texts and the model of the graph, in which no flow runs through a node. */
+    DraftFile withGraph(DraftFile process, ProcessGraph graph) {
+        new DiagramRouter(graph).avoidNodes();
+        return withEnglish(process.withContent(graph.model().bytes()), graph.english());
+    }
+
+    /** The draft's files without this one and its English texts. */
+    SortedMap<String, byte[]> without(DraftFile file) {
+        SortedMap<String, String> texts = new TreeMap<>(bundle(file));
+        SortedMap<String, byte[]> files = new TreeMap<>(file.own());
+        if (texts.keySet().removeAll(ofFile(file, texts).keySet())) {
+            files.put(bundleName(file), TranslationFile.format(texts));
+        }
+        files.remove(file.name());
+        return files;
     }
 
     /** One of the editor's own forms, which a chamber cannot replace, in the user's language. */

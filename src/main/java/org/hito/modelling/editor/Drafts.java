@@ -1,10 +1,15 @@
 package org.hito.modelling.editor;
 
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.engine.ModelChecks;
+import org.hito.workflow.region.ModelFault;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
@@ -17,10 +22,12 @@ class Drafts {
 
     private final ModelReleases releases;
     private final DraftTexts texts;
+    private final ModelChecks checks;
 
-    Drafts(ModelReleases releases, DraftTexts texts) {
+    Drafts(ModelReleases releases, DraftTexts texts, ModelChecks checks) {
         this.releases = releases;
         this.texts = texts;
+        this.checks = checks;
     }
 
     ModelRelease editable(String id) {
@@ -45,7 +52,20 @@ class Drafts {
     }
 
     void save(ModelRelease release, DraftFile changed) {
-        releases.save(release.id(), release.revision(), changed.own(), Set.of());
+        Set<String> removed = new HashSet<>(releases.ownFiles(release.id()).keySet());
+        removed.removeAll(changed.own().keySet());
+        releases.save(release.id(), release.revision(), changed.own(), removed);
+    }
+
+    /** The blocking problems that a change would bring to files that have none. */
+    List<ModelFault> newProblems(ModelRelease release, DraftFile changed) {
+        Set<String> faulty = checks.faults(releases.ownFiles(release.id())).stream()
+                .filter(ModelFault::blocksUpload)
+                .map(ModelFault::file)
+                .collect(Collectors.toSet());
+        return checks.faults(changed.own()).stream()
+                .filter(it -> it.blocksUpload() && !faulty.contains(it.file()))
+                .toList();
     }
 
     /** Adds what every page about one file shows. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collector;
 import java.util.stream.Collectors;
 import org.hito.command.NotACommand;
 import org.hito.modelling.release.ModelRelease;
@@ -29,16 +30,18 @@ class EditorHomePages {
 
     private static final int MAX_TITLE = 80;
 
-    record FileLine(String name, String title, DraftFile.Type type, String folder, boolean own) {}
+    record FileLine(String name, String title, DraftFile.Type type, String folder, boolean own, boolean guided) {}
 
     private final Drafts drafts;
     private final DraftTexts texts;
     private final ModelReleases releases;
+    private final GuidedChanges changes;
 
-    EditorHomePages(Drafts drafts, DraftTexts texts, ModelReleases releases) {
+    EditorHomePages(Drafts drafts, DraftTexts texts, ModelReleases releases, GuidedChanges changes) {
         this.drafts = drafts;
         this.texts = texts;
         this.releases = releases;
+        this.changes = changes;
     }
 
     @GetMapping("/model-releases/{id}/edit")
@@ -46,22 +49,28 @@ class EditorHomePages {
         ModelRelease release = drafts.editable(id);
         // The phases and their forms are changed most often, so they come first.
         List<FileLine> files = DraftFile.all(releases.ownFiles(release.id())).stream()
-                .map(it -> new FileLine(it.name(), texts.title(it), it.type(), it.folder(), it.isOwn()))
+                .map(it -> new FileLine(it.name(), texts.title(it), it.type(), it.folder(), it.isOwn(), changes.anyIn(it)))
                 .sorted(Comparator.comparing((FileLine it) -> !it.name().matches("forms/creation/.*|.*/phase-.*"))
                         .thenComparing(FileLine::title, Collator.getInstance(locale)))
                 .toList();
         Map<DraftFile.Type, Map<String, List<FileLine>>> byType = files.stream()
+                .filter(FileLine::guided)
                 .collect(Collectors.groupingBy(
                         FileLine::type,
                         TreeMap::new,
-                        Collectors.groupingBy(FileLine::folder, LinkedHashMap::new, Collectors.toList())));
+                        byFolder()));
         model.addAttribute("release", release)
                 .addAttribute("files", byType)
                 .addAttribute("processes", byType.get(DraftFile.Type.PROCESS))
+                .addAttribute("otherFiles", files.stream().filter(it -> !it.guided()).collect(byFolder()))
                 .addAttribute("ownFiles", files.stream().filter(FileLine::own).toList())
                 .addAttribute("maxTitle", MAX_TITLE)
                 .addAttribute("problems", releases.problems(release));
         return "model-editor/home";
+    }
+
+    private static Collector<FileLine, ?, Map<String, List<FileLine>>> byFolder() {
+        return Collectors.groupingBy(FileLine::folder, LinkedHashMap::new, Collectors.toList());
     }
 
     /** Adds an empty form or a decision table where the given process finds it. */

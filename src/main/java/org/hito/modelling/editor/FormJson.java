@@ -3,6 +3,8 @@ package org.hito.modelling.editor;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.hito.form.FieldType;
@@ -51,7 +53,7 @@ final class FormJson {
     }
 
     ObjectNode add(FieldType type, String key, String label, boolean required) {
-        ObjectNode field = root.withArrayProperty("components")
+        ObjectNode field = end().withArrayProperty("components")
                 .addObject()
                 .put("type", type.camundaName())
                 .put("id", "Field_" + key)
@@ -61,6 +63,27 @@ final class FormJson {
         }
         field.put(labelAttribute(field), label).putObject("validate").put("required", required);
         return field;
+    }
+
+    /** A form that consists of groups may be shown in steps, so a new question joins the last group. */
+    private ObjectNode end() {
+        JsonNode components = root.path("components");
+        boolean grouped = components.valueStream().noneMatch(it -> it.has("key") || it.has("path"));
+        return grouped
+                        && components.path(components.size() - 1) instanceof ObjectNode last
+                        && last.has("components")
+                        && !last.has("conditional")
+                        && !last.path("readonly").asBoolean(false)
+                        && !last.path("properties").has("folded")
+                ? last
+                : root;
+    }
+
+    /** A value for a new option of the field. */
+    static String freeValue(JsonNode field, String label) {
+        List<String> taken = field.path("values").findValuesAsString("value");
+        return Identifiers.unique(
+                Identifiers.kebabCase(label).replace('-', '_').toUpperCase(Locale.ROOT), taken::contains);
     }
 
     /** The components that hold an answer, by their dotted paths. */

@@ -7,11 +7,14 @@ import tools.jackson.databind.node.ObjectNode;
 /** A common change to one element of a file, made with an ordinary form. */
 interface GuidedChange {
 
-    /** An element that the change can be applied to. */
+    /** An element that the change can be applied to. It is empty for a change to the whole file. */
     record Item(String element, String label, String note) {}
 
     /** The form that asks for the change, with its initial values. */
     record Prompt(FormSchema schema, ObjectNode initial) {}
+
+    /** Names the change in addresses and in the keys of its texts. */
+    String key();
 
     DraftFile.Type type();
 

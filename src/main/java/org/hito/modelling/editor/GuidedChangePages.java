@@ -3,7 +3,10 @@ package org.hito.modelling.editor;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.hito.command.NotACommand;
 import org.hito.form.FieldError;
 import org.hito.form.FormBody;
@@ -14,8 +17,10 @@ import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.NotFound;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.task.TypedForm;
 import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -25,20 +30,27 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+import tools.jackson.databind.node.ObjectNode;
 
-/** Lists the elements of a file, and shows and applies the guided change of one. These pages need no script. */
+/** Lists the elements of a file, and shows and applies guided changes. These pages need no script. */
 @Controller
 class GuidedChangePages {
 
+    private static final String VIEW = "model-editor/change";
+
     private final Drafts drafts;
+    private final DraftTexts texts;
     private final ModelReleases releases;
-    private final List<GuidedChange> changes;
+    private final GuidedChanges changes;
+    private final RequestTemplate requests;
     private final MessageSource messages;
 
-    GuidedChangePages(Drafts drafts, ModelReleases releases, List<GuidedChange> changes, MessageSource messages) {
+    GuidedChangePages(Drafts drafts, DraftTexts texts, ModelReleases releases, GuidedChanges changes, RequestTemplate requests, MessageSource messages) {
         this.drafts = drafts;
+        this.texts = texts;
         this.releases = releases;
         this.changes = changes;
+        this.requests = requests;
         this.messages = messages;
     }
 
@@ -47,7 +59,10 @@ class GuidedChangePages {
         ModelRelease release = drafts.editable(id);
         DraftFile file = drafts.file(release, name);
         drafts.describe(release, file, model);
-        model.addAttribute("items", changeOf(file).items(file)).addAttribute("problems", releases.problems(release));
+        model.addAttribute("offers", changes.offers(file))
+                .addAttribute("usualChange", changes.find(file, "").key())
+                .addAttribute("forms", formsByNode(file))
+                .addAttribute("problems", releases.problems(release));
         return "model-editor/elements";
     }
 
@@ -56,71 +71,127 @@ class GuidedChangePages {
             @PathVariable String id,
             @RequestParam(name = "file", defaultValue = "") String name,
             @RequestParam(defaultValue = "") String element,
+            @RequestParam(name = "change", defaultValue = "") String key,
             Model model,
             Locale locale) {
         ModelRelease release = drafts.editable(id);
-        GuidedChange.Prompt prompt = prompt(release, drafts.file(release, name), element, model);
-        model.addAttribute("form", FormView.of(prompt.schema(), prompt.initial(), List.of(), messages, locale));
-        return "model-editor/change";
+        DraftFile file = drafts.file(release, name);
+        return show(prompt(release, file, changes.find(file, key), element, model), model, locale);
     }
 
-    /** A rejected change shows the form again with everything that was typed. */
     @PostMapping("/model-releases/{id}/edit/change")
     @NotACommand(value = NotACommand.Reason.UPLOAD, api = Drafts.API)
     String apply(
             @PathVariable String id,
             @RequestParam(name = "file", defaultValue = "") String name,
             @RequestParam(defaultValue = "") String element,
+            @RequestParam(name = "change", defaultValue = "") String key,
             @RequestParam(name = "_version", defaultValue = "") String version,
             @RequestParam MultiValueMap<String, String> parameters,
             Model model,
-            Locale locale,
             HttpServletResponse response,
             RedirectAttributes redirect) {
         ModelRelease release = drafts.editable(id);
         DraftFile file = drafts.file(release, name);
-        GuidedChange.Prompt prompt = prompt(release, file, element, model);
-        parameters.keySet().removeAll(Set.of("file", "element"));
+        GuidedChange change = changes.find(file, key);
+        GuidedChange.Prompt prompt = prompt(release, file, change, element, model);
+        parameters.keySet().removeAll(Set.of("file", "element", "change"));
+        String view = save(release, prompt, parameters, model, response, redirect, answers -> {
+            drafts.requireVersion(file, version);
+            return change.apply(file, element, answers);
+        });
+        if (view.equals(VIEW) && !model.containsAttribute("stale")) {
+            model.addAttribute("version", version);
+        }
+        return view;
+    }
+
+    @GetMapping("/model-releases/{id}/edit/request")
+    String requestForm(@PathVariable String id, Model model, Locale locale) {
+        model.addAttribute("release", drafts.editable(id));
+        return show(requests.prompt(), model, locale);
+    }
+
+    @PostMapping("/model-releases/{id}/edit/request")
+    @NotACommand(value = NotACommand.Reason.UPLOAD, api = Drafts.API)
+    String createRequest(
+            @PathVariable String id,
+            @RequestParam MultiValueMap<String, String> parameters,
+            Model model,
+            HttpServletResponse response,
+            RedirectAttributes redirect) {
+        ModelRelease release = drafts.editable(id);
+        model.addAttribute("release", release);
+        return save(
+                release,
+                requests.prompt(),
+                parameters,
+                model,
+                response,
+                redirect,
+                answers -> requests.create(releases.ownFiles(release.id()), answers));
+    }
+
+    private String show(GuidedChange.Prompt prompt, Model model, Locale locale) {
+        model.addAttribute("form", FormView.of(prompt.schema(), prompt.initial(), List.of(), messages, locale));
+        return VIEW;
+    }
+
+    /** A change is saved only if the draft stays usable. Otherwise the form returns with everything that was typed. */
+    private String save(
+            ModelRelease release,
+            GuidedChange.Prompt prompt,
+            MultiValueMap<String, String> parameters,
+            Model model,
+            HttpServletResponse response,
+            RedirectAttributes redirect,
+            Function<ObjectNode, DraftFile> change) {
         TypedForm typed = TypedForm.of(prompt.schema(), prompt.initial(), parameters);
         List<FieldError> errors = List.of();
         try {
             if ("save".equals(parameters.getFirst(FormBody.ACTION))) {
-                drafts.requireVersion(file, version);
                 FormOutcome answers =
                         FormData.check(prompt.schema(), typed.data(), prompt.initial(), FormData.Mode.COMPLETE);
                 if (answers.ok()) {
-                    drafts.save(release, changeOf(file).apply(file, element, answers.data()));
-                    redirect.addAttribute("file", name).addFlashAttribute("notice", "model-editor.saved");
-                    return "redirect:/model-releases/{id}/edit/elements";
+                    DraftFile changed = change.apply(answers.data());
+                    List<ModelFault> problems = drafts.newProblems(release, changed);
+                    if (problems.isEmpty()) {
+                        drafts.save(release, changed);
+                        redirect.addAttribute("file", changed.name()).addFlashAttribute("notice", "model-editor.saved");
+                        return "redirect:/model-releases/{id}/edit/elements";
+                    }
+                    model.addAttribute("obstacles", problems);
                 }
                 errors = answers.errors();
                 response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
             }
-            model.addAttribute("version", version);
         } catch (StateMoved stale) {
             model.addAttribute("stale", true);
             response.setStatus(stale.status().value());
         }
-        model.addAttribute("form", typed.again(errors, messages, locale));
-        return "model-editor/change";
+        model.addAttribute("form", typed.again(errors, messages, LocaleContextHolder.getLocale()));
+        return VIEW;
     }
 
-    private GuidedChange.Prompt prompt(ModelRelease release, DraftFile file, String element, Model model) {
-        GuidedChange change = changeOf(file);
+    private GuidedChange.Prompt prompt(
+            ModelRelease release, DraftFile file, GuidedChange change, String element, Model model) {
+        GuidedChange.Item item = change.items(file).stream()
+                .filter(it -> it.element().equals(element))
+                .findFirst()
+                .orElseThrow(() -> new NotFound("problem.not-found"));
         drafts.describe(release, file, model);
-        model.addAttribute(
-                "item",
-                change.items(file).stream()
-                        .filter(it -> it.element().equals(element))
-                        .findFirst()
-                        .orElseThrow(() -> new NotFound("problem.not-found")));
+        model.addAttribute("item", item)
+                .addAttribute("change", change.key())
+                .addAttribute("lead", texts.message("subject." + change.key(), item.label(), texts.title(file)));
         return change.prompt(file, element);
     }
 
-    private GuidedChange changeOf(DraftFile file) {
-        return changes.stream()
-                .filter(it -> it.type() == file.type())
-                .findFirst()
-                .orElseThrow();
+    /** The file of each node's form, for the nodes of a process that have one. */
+    private static Map<String, String> formsByNode(DraftFile file) {
+        return file.type() != DraftFile.Type.PROCESS
+                ? Map.of()
+                : file.xml().all("*").stream()
+                        .filter(it -> file.formOf(it).exists())
+                        .collect(Collectors.toMap(ModelXml::id, it -> file.formOf(it).name(), (first, second) -> first));
     }
 }

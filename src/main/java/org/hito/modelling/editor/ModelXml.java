@@ -104,4 +104,8 @@ final class ModelXml {
             }
         }
     }
+
+    static void detach(Element element) {
+        element.getParentNode().removeChild(element);
+    }
 }

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.form.FormOption;
 import org.hito.workflow.assignment.Assignees;
+import org.hito.workflow.region.RequestModel;
 import org.hito.workflow.region.TaskAssignment;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
@@ -20,7 +22,8 @@ class Performers {
     /** Marks a username. Any other value is a list of candidate groups. */
     static final String PERSON = "@";
 
-    private static final String TEAM = "director,professional";
+    static final String TEAM = "director,professional";
+
 
     private final Assignees assignees;
     private final MessageSource messages;
@@ -31,18 +34,30 @@ class Performers {
     }
 
     List<FormOption> options(DraftFile process, Locale locale) {
-        if (!TaskAssignment.isExtensible(process.id())) {
+        if (!process.acceptsSteps()) {
             return List.of();
         }
         List<FormOption> options = new ArrayList<>(List.of(new FormOption(TEAM, text(TEAM, locale))));
-        options.addAll(assignees.roles(process.id()));
-        assignees
-                .groups()
-                .forEach(it -> options.add(new FormOption(it.value(), text("own-group", locale, it.label()))));
+        TaskAssignment.rolesIn(process.id()).stream()
+                .filter(it -> !it.equals(RequestModel.REQUESTER))
+                .forEach(it -> options.add(new FormOption(it, text(it, locale))));
+        options.addAll(groups(locale));
         assignees
                 .people()
                 .forEach(it -> options.add(new FormOption(PERSON + it.value(), text("person", locale, it.label()))));
         return options;
+    }
+
+    /** The roles and groups that may be allowed to make a request. */
+    List<FormOption> starters(Locale locale) {
+        return Stream.concat(RequestModel.STARTER_ROLES.stream().map(it -> new FormOption(it, text(it, locale))), groups(locale).stream())
+                .toList();
+    }
+
+    private List<FormOption> groups(Locale locale) {
+        return assignees.groups().stream()
+                .map(it -> new FormOption(it.value(), text("own-group", locale, it.label())))
+                .toList();
     }
 
     String label(DraftFile process, String who, Locale locale) {
@@ -73,6 +88,8 @@ class Performers {
     }
 
     static void assign(Element task, String who) {
+        task.removeAttributeNS(ModelXml.CAMUNDA, "assignee");
+        task.removeAttributeNS(ModelXml.CAMUNDA, "candidateGroups");
         if (who.startsWith(PERSON)) {
             task.setAttributeNS(ModelXml.CAMUNDA, "camunda:assignee", who.substring(PERSON.length()));
         } else {

@@ -104,9 +104,13 @@ class PreviewPages {
         if (file.type() == DraftFile.Type.FORM) {
             return localised(file);
         }
-        Element task = file.xml().where("userTask", "id", element).stream()
+        Element task = file.xml().where("*", "id", element).stream()
+                .filter(it -> it.hasAttributeNS(ModelXml.CAMUNDA, "formRef") || ProcessGraph.is(it, "userTask"))
                 .findFirst()
                 .orElseThrow(() -> new NotFound("problem.not-found"));
+        if (ProcessGraph.is(task, "startEvent")) {
+            return localised(file.formOf(task));
+        }
         FormTexts translations = texts.translations(file);
         String key = file.id() + "." + element;
         model.addAttribute(

@@ -1,158 +1,95 @@
 package org.hito.modelling.editor;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.xml.XMLConstants;
 import org.hito.workflow.region.WaitRules;
 import org.jspecify.annotations.Nullable;
 import org.w3c.dom.Element;
 
-/** Inserts a user task into the only outgoing flow of another. A conditional task goes between two exclusive gateways. */
+/** Inserts a user task into the flow that follows a step. A conditional task goes between two exclusive gateways. */
 final class StepInsertion {
-
-    /**
-     * @param who candidate groups, or {@link Performers#PERSON} followed by a username
-     * @param lane the name of the lane to add if no lane has tasks of these people
-     * @param dueDays working days, or 0 for no due date of its own
-     */
-    record Step(
-            Wording name,
-            Wording instructions,
-            String form,
-            String who,
-            Wording lane,
-            int dueDays,
-            @Nullable Condition condition) {}
 
     record Condition(String expression, Wording question, Wording answer) {}
 
-    private final ModelXml model;
-    private final Element previous;
+    private final ProcessGraph graph;
+    private final Lanes lanes;
     private final Element onward;
-    private final Map<String, String> english = new HashMap<>();
 
-    StepInsertion(ModelXml model, String after) {
-        this.model = model;
-        this.previous = model.where("userTask", "id", after).get(0);
-        this.onward = model.where("sequenceFlow", "sourceRef", after).get(0);
+    StepInsertion(ProcessGraph graph, Element after) {
+        this.graph = graph;
+        this.lanes = new Lanes(graph);
+        this.onward = StepBlock.onward(graph, after).orElseThrow();
     }
 
-    /** The tasks that a step can follow. */
-    static List<Element> predecessors(ModelXml model) {
-        return model.all("userTask").stream()
-                .filter(it -> model.where("sequenceFlow", "sourceRef", ModelXml.id(it))
-                                .size()
-                        == 1)
+    /** The nodes that a step can follow. In a request, these include its start and its approval. */
+    static List<Element> predecessors(ProcessGraph graph, boolean request) {
+        Set<Element> corrections = graph.model().all("userTask").stream()
+                .flatMap(it -> StepBlock.of(graph, it).stream())
+                .flatMap(it -> it.refusals().stream())
+                .collect(Collectors.toSet());
+        return graph.model().all("*").stream()
+                .filter(it -> ProcessGraph.is(it, "userTask") || (request && isMilestoneOfRequest(graph, it)))
+                .filter(it -> !corrections.contains(it) && StepBlock.onward(graph, it).isPresent())
                 .filter(it -> WaitRules.allowsStepAfter(it.getAttributeNS(ModelXml.CAMUNDA, "formRef")))
                 .toList();
     }
 
-    /** Changes the model, and returns the English texts of the new elements by their keys within the process. */
-    Map<String, String> insert(Step step) {
-        StepLayout layout = new StepLayout(new DiagramCanvas(model), previous, onward, step.condition() != null);
-        Optional<Element> previousLane = laneOf(previous);
-        Optional<Element> lane = previousLane.map(it -> laneFor(step).orElseGet(() -> addLane(step, it, layout)));
-        String name = Identifiers.pascalCase(step.name().spanish());
-        Element task = task(name, step);
-        lane.ifPresent(it -> assign(it, task));
-        ModelXml.below(previous, "outgoing").forEach(previous::removeChild);
-        Condition condition = step.condition();
+    private static boolean isMilestoneOfRequest(ProcessGraph graph, Element node) {
+        return switch (node.getLocalName()) {
+            case "startEvent" -> node.hasAttributeNS(ModelXml.CAMUNDA, "formRef");
+            case "callActivity" -> true;
+            case "exclusiveGateway" ->
+                graph.outgoing(node).size() == 1
+                        && ProcessGraph.is(graph.target(graph.outgoing(node).get(0)), "endEvent");
+            default -> false;
+        };
+    }
+
+    /** @param task a task of the model without flows, shape or lane */
+    void insert(Element task, Optional<Element> lane, @Nullable Condition condition) {
+        Element previous = graph.source(onward);
+        Element next = graph.target(onward);
+        StepLayout layout = new StepLayout(graph, onward, condition != null);
+        DiagramRouter router = new DiagramRouter(graph);
+        previous.getParentNode().insertBefore(task, previous.getNextSibling());
+        lanes.assign(lane, task);
         if (condition == null) {
-            layout.drawTask(task, lane, flow(previous, task));
-            leave(task, onward);
-            return english;
+            layout.drawTask(task, layout.freeRow(lane));
+            Element entry = enter(previous, task);
+            graph.reconnect(onward, task, next);
+            layout.drawFlows(task, entry);
+            router.label(entry);
+            return;
         }
-        Element split = named(element("exclusiveGateway", "Gateway_Needs" + name), condition.question());
-        Element join = element("exclusiveGateway", "Gateway_After" + name);
-        previousLane.ifPresent(it -> assign(it, split, join));
+        String name = StepBlock.baseName(task);
+        Element split =
+                graph.name(graph.add("exclusiveGateway", "Gateway_Needs" + name, previous), condition.question());
+        Element join = graph.add("exclusiveGateway", "Gateway_After" + name, task);
+        lanes.assign(lanes.of(previous), split, join);
+        layout.drawSplit(split, layout.freeRow(lanes.of(previous)));
+        layout.drawTask(task, layout.freeRow(lane));
         StepLayout.Branch branch = new StepLayout.Branch(
-                split, join, flow(previous, split), flow(split, task), flow(task, join), flow(split, join));
-        Element expression = model.append(named(branch.taken(), condition.answer()), "conditionExpression");
-        expression.setAttributeNS(
-                XMLConstants.W3C_XML_SCHEMA_INSTANCE_NS_URI,
-                "xsi:type",
-                expression.getTagName().replace("conditionExpression", "tFormalExpression"));
-        expression.setTextContent("${" + condition.expression() + "}");
-        split.setAttribute("default", ModelXml.id(branch.skipped()));
-        layout.drawBranch(task, lane, branch, previousLane);
-        leave(join, onward);
-        return english;
+                split,
+                join,
+                enter(previous, split),
+                graph.setCondition(graph.connect(split, task), condition.expression(), condition.answer()),
+                graph.connect(task, join),
+                graph.connectOtherwise(split, join));
+        graph.reconnect(onward, join, next);
+        layout.drawFlows(task, branch);
+        Stream.of(branch.entry(), split, branch.taken()).forEach(router::label);
     }
 
-    private Element task(String name, Step step) {
-        Element task = named(element("userTask", "UserTask_" + name), step.name());
-        task.setAttributeNS(ModelXml.CAMUNDA, "camunda:formRef", step.form());
-        task.setAttributeNS(ModelXml.CAMUNDA, "camunda:formRefBinding", "deployment");
-        Performers.assign(task, step.who());
-        if (step.dueDays() > 0) {
-            task.setAttributeNS(ModelXml.CAMUNDA, "camunda:dueDate", "P" + step.dueDays() + "D");
+    /** The new flow takes over the condition of the old one. */
+    private Element enter(Element previous, Element node) {
+        Element entry = graph.connect(previous, node);
+        if (!ProcessGraph.condition(onward).isEmpty()) {
+            graph.setCondition(entry, ProcessGraph.condition(onward), graph.name(onward));
+            graph.clearCondition(onward);
         }
-        model.append(task, "documentation").setTextContent(step.instructions().spanish());
-        english.put(ModelXml.id(task) + ".documentation", step.instructions().english());
-        return task;
-    }
-
-    private Element element(String type, String id) {
-        Element element = model.create(previous.getNamespaceURI(), type);
-        element.setAttribute("id", model.freeId(id));
-        return (Element) previous.getParentNode().insertBefore(element, previous.getNextSibling());
-    }
-
-    private Element named(Element element, Wording name) {
-        element.setAttribute("name", name.spanish());
-        english.put(ModelXml.id(element), name.english());
-        return element;
-    }
-
-    private Element flow(Element source, Element target) {
-        Element flow = element("sequenceFlow", ModelXml.id(target).replaceFirst("^[^_]*_", "Flow_To"));
-        flow.setAttribute("targetRef", ModelXml.id(target));
-        model.append(target, "incoming").setTextContent(ModelXml.id(flow));
-        leave(source, flow);
-        return flow;
-    }
-
-    /** The schema requires {@code outgoing} to come before the loop characteristics. */
-    private void leave(Element source, Element flow) {
-        flow.setAttribute("sourceRef", ModelXml.id(source));
-        Element loop = ModelXml.below(source, "multiInstanceLoopCharacteristics").stream()
-                .findFirst()
-                .orElse(null);
-        source.insertBefore(model.create(source.getNamespaceURI(), "outgoing"), loop)
-                .setTextContent(ModelXml.id(flow));
-    }
-
-    /** The innermost lane that lists the node. */
-    private Optional<Element> laneOf(Element node) {
-        return model.all("flowNodeRef").stream()
-                .filter(it -> it.getTextContent().strip().equals(ModelXml.id(node)))
-                .map(it -> (Element) it.getParentNode())
-                .reduce((outer, inner) -> inner);
-    }
-
-    private Optional<Element> laneFor(Step step) {
-        return Stream.concat(
-                        model.all("userTask").stream()
-                                .filter(it -> Performers.of(it).equals(step.who()))
-                                .flatMap(it -> laneOf(it).stream()),
-                        model.where("lane", "name", step.lane().spanish()).stream())
-                .findFirst();
-    }
-
-    private Element addLane(Step step, Element above, StepLayout layout) {
-        Element lane = named(
-                element("lane", "Lane_" + Identifiers.pascalCase(step.lane().spanish())), step.lane());
-        above.getParentNode().insertBefore(lane, above.getNextSibling());
-        layout.drawLane(lane, above);
-        return lane;
-    }
-
-    private void assign(Element lane, Element... nodes) {
-        for (Element node : nodes) {
-            model.append(lane, "flowNodeRef").setTextContent(ModelXml.id(node));
-        }
+        return entry;
     }
 }

@@ -17,7 +17,6 @@ import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.Verbatim;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.ProtectedElements;
-import org.hito.workflow.region.TaskAssignment;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -74,7 +73,7 @@ class VisualEditorPages {
                 file.textPrefix(),
                 texts.english(file),
                 protectedIds(file),
-                TaskAssignment.isExtensible(file.id()),
+                file.acceptsSteps(),
                 labels(locale));
         model.addAttribute("settings", JsonMapper.shared().writeValueAsString(settings));
         if (file.type() == DraftFile.Type.PROCESS) {

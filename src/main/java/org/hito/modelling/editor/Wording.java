@@ -1,6 +1,9 @@
 package org.hito.modelling.editor;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
 
 /** A text in both languages. The English one may be empty. */
 record Wording(String spanish, String english) {
@@ -10,6 +13,24 @@ record Wording(String spanish, String english) {
 
     static Wording same(String text) {
         return new Wording(text, text);
+    }
+
+    /** The answers {@code key} and {@code keyEnglish} of one of the editor's forms. */
+    static Wording of(JsonNode answers, String key) {
+        return new Wording(answers.path(key).asString(""), answers.path(key + "English").asString(""));
+    }
+
+    /** Pairs the lines of both languages. Blank lines do not count. */
+    List<Wording> lines() {
+        List<String> originals = lines(spanish);
+        List<String> translations = lines(english);
+        return IntStream.range(0, originals.size())
+                .mapToObj(i -> new Wording(originals.get(i), i < translations.size() ? translations.get(i) : ""))
+                .toList();
+    }
+
+    private static List<String> lines(String text) {
+        return text.lines().map(String::strip).filter(it -> !it.isEmpty()).toList();
     }
 
     String in(Locale locale) {

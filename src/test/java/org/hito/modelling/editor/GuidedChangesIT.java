@@ -71,9 +71,10 @@ class GuidedChangesIT extends ReleaseTestBase {
                 .isFalse();
         assertThat(releases.problems(draft)).isEmpty();
 
-        send(change("forms/creation/identify-actors.form", "actors.name", "label=Nombre"), 302);
+        String actors = "forms/creation/identify-actors.form";
 
-        assertThat(releases.problems(draft)).extracting(ModelFault::key).containsExactly("field-needed");
+        assertThat(send(change(actors, "actors.name", "label=Nombre"), 422)).contains("form-errors", "Nombre");
+        assertThat(file(actors).isOwn()).isFalse();
     }
 
     @Test
@@ -142,6 +143,48 @@ class GuidedChangesIT extends ReleaseTestBase {
     }
 
     @Test
+    void aRequestIsCreatedFromTheTemplateAndChangedByEveryGuidedForm() throws Exception {
+        String request = "bpmn/requests/request-patrocinio.bpmn";
+        String startForm = "forms/requests/request-patrocinio-start.form";
+        assertThat(send(MockMvcRequestBuilders.get(draft.path() + "/edit"), 200))
+                .contains("/edit/request")
+                .containsPattern("(?s)file-other.*council-approval.bpmn")
+                .doesNotContainPattern("(?s)council-approval.bpmn.*file-other");
+        send(MockMvcRequestBuilders.get(draft.path() + "/edit/request"), 200);
+        var creation = MockMvcRequestBuilders.post(draft.path() + "/edit/request")
+                .param("_action", "save")
+                .param("name", "Patrocinio")
+                .param("starters", "professional", "secretary")
+                .param("review", "ALWAYS")
+                .param("who", "director")
+                .param("vote", "ABOVE");
+        send(creation, 422);
+        send(creation.param("voteLimit", "5000000"), 302);
+
+        assertThat(text(request)).contains("${amount &gt; 5000000}", "professional,secretary");
+        assertThat(send(get("/edit/elements", request), 200)).contains("change=limit", "change=remove", startForm);
+        send(get("/preview", request).param("element", "StartEvent_Requested"), 200);
+        assertThat(send(get("/edit/elements", startForm), 200)).contains("change=new-question");
+
+        guided(startForm, "", "new-question", "label=Clase", "type=LIST", "options=Feria\nCongreso");
+        guided(request, "", "starters", "starters=director");
+        guided(request, "Flow_ToVote", "limit", "value=7");
+        guided(request, "UserTask_Review", "step", "name=Visar", "instructions=Vise.", "who=secretary", "condition=ALWAYS", "review=true");
+        guided(request, "UserTask_Visar", "reassign", "who=chair", "dueDays=2");
+        guided(request, "UserTask_Visar", "move", "after=CallActivity_Vote");
+        guided(request, "UserTask_Visar", "remove");
+
+        assertThat(releases.problems(draft)).isEmpty();
+        assertThat(text(startForm)).contains("CONGRESO");
+        assertThat(releases.ownFiles(draft.id())).doesNotContainKey("forms/requests/visar.form");
+    }
+
+    private void guided(String name, String element, String change, String... fields) throws Exception {
+        send(get("/edit/change", name).param("element", element).param("change", change), 200);
+        send(change(name, element, fields).param("change", change), 302);
+    }
+
+    @Test
     void invalidInputIsShownAgainAndChangesNothing() throws Exception {
         assertThat(send(step("UserTask_MapCluster", "name=Mi paso", "who=nobody", "condition=true"), 422))
                 .contains("form-errors", "Mi paso");
@@ -154,9 +197,9 @@ class GuidedChangesIT extends ReleaseTestBase {
 
     @Test
     void aStaleChangeIsRejectedWithItsInputButOtherFilesDoNotConflict() throws Exception {
-        var stale = change(FORM, "grounds", "label=Segunda redacción");
+        var stale = change(FORM, "grounds", "label=Segunda redacción", "required=true");
         var otherFile = step("UserTask_MapCluster", "name=Estimar costos", "who=director", "condition=ALWAYS");
-        send(change(FORM, "grounds", "label=Primera redacción"), 302);
+        send(change(FORM, "grounds", "label=Primera redacción", "required=true"), 302);
 
         assertThat(send(stale, 409)).contains("Primera redacción", "value=\"Segunda redacción\"");
         send(otherFile, 302);

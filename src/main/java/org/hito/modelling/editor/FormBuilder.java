@@ -1,0 +1,98 @@
+package org.hito.modelling.editor;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.hito.form.FieldType;
+import org.hito.form.FormField;
+import org.springframework.util.StringUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Adds questions in both languages to a new or an existing form. */
+final class FormBuilder {
+
+    private static final int MAX_RADIO_OPTIONS = 5;
+    private static final String LIST = "LIST";
+
+    private final DraftFile file;
+    private final FormJson form;
+    private final Set<String> takenKeys;
+    private final Map<String, String> english = new HashMap<>();
+
+    /** @param takenKeys the keys that new questions must not have */
+    private FormBuilder(DraftFile file, FormJson form, Set<String> takenKeys) {
+        this.file = file;
+        this.form = form;
+        this.takenKeys = takenKeys;
+    }
+
+    static FormBuilder edit(DraftFile file) {
+        return new FormBuilder(file, file.json(), keysInFolder(file));
+    }
+
+    /** A new form for a task of the process. */
+    static FormBuilder create(DraftFile process, Wording title) {
+        return create(process.formNamed(process.freeFileId(title.spanish())), title, keysInFolder(process));
+    }
+
+    static FormBuilder create(DraftFile file, Wording title, Set<String> takenKeys) {
+        FormBuilder builder =
+                new FormBuilder(file, FormJson.create(file.id(), title.spanish()), new HashSet<>(takenKeys));
+        builder.english.put(file.textPrefix(), title.english());
+        return builder;
+    }
+
+    /** Conditions read an answer by its key, so a new key must not occur in another form. */
+    private static Set<String> keysInFolder(DraftFile file) {
+        return DraftFile.all(file.own()).stream()
+                .filter(it -> it.type() == DraftFile.Type.FORM && it.folder().equals(file.folder()))
+                .flatMap(it -> it.schema().stream())
+                .flatMap(it -> FormField.flatten(it.fields()).stream())
+                .map(FormField::key)
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    String id() {
+        return file.id();
+    }
+
+    /** Adds the question that an administrator has described in one of the editor's forms. */
+    void add(JsonNode question) {
+        Wording label = Wording.of(question, "label");
+        String type = question.path("type").asString();
+        List<Wording> options = Wording.of(question, "options").lines();
+        FieldType list = options.size() > MAX_RADIO_OPTIONS ? FieldType.SELECT : FieldType.RADIO;
+        ObjectNode field = add(
+                type.equals(LIST) ? list : FieldType.valueOf(type),
+                StringUtils.uncapitalize(Identifiers.pascalCase(label.spanish())),
+                label,
+                question.path("required").asBoolean(false));
+        if (type.equals(FieldType.RADIO.name())) {
+            addOption(field, "YES", Wording.YES);
+            addOption(field, "NO", Wording.NO);
+        }
+        options.forEach(it -> addOption(field, FormJson.freeValue(field, it.spanish()), it));
+    }
+
+    /** The key gets a number if it is taken. */
+    ObjectNode add(FieldType type, String wantedKey, Wording label, boolean required) {
+        String key = Identifiers.unique(wantedKey, takenKeys::contains);
+        takenKeys.add(key);
+        english.put(file.textPrefix() + "." + key, label.english());
+        return form.add(type, key, label.spanish(), required);
+    }
+
+    void addOption(ObjectNode field, String value, Wording label) {
+        field.withArrayProperty("values").addObject().put("value", value).put("label", label.spanish());
+        english.put(file.textPrefix() + "." + field.path("key").asString() + "." + value, label.english());
+    }
+
+    /** The form in a draft that contains it. */
+    DraftFile save(DraftTexts texts) {
+        return texts.withEnglish(file.withContent(form.bytes()), english);
+    }
+}

@@ -1,0 +1,88 @@
+package org.hito.modelling.editor;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hito.form.FormOption;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+import org.w3c.dom.Element;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Moves a step after another one of its process. It keeps its id, its condition and its power to send back. */
+@Component
+@Order(2)
+class MoveStep implements GuidedChange {
+
+    private final DraftTexts texts;
+    private final Steps steps;
+    private final AnswerConditions conditions;
+    private final ReviewLoop reviews;
+
+    MoveStep(DraftTexts texts, Steps steps, AnswerConditions conditions, ReviewLoop reviews) {
+        this.texts = texts;
+        this.steps = steps;
+        this.conditions = conditions;
+        this.reviews = reviews;
+    }
+
+    @Override
+    public String key() {
+        return "move";
+    }
+
+    @Override
+    public DraftFile.Type type() {
+        return DraftFile.Type.PROCESS;
+    }
+
+    @Override
+    public List<Item> items(DraftFile file) {
+        ProcessGraph graph = texts.graph(file);
+        List<Element> places = steps.predecessors(file, graph);
+        return steps.detachable(file, graph).stream()
+                .filter(it -> destinations(file, it, places).findAny().isPresent())
+                .map(it -> steps.item(graph, it.task()))
+                .toList();
+    }
+
+    @Override
+    public Prompt prompt(DraftFile file, String task) {
+        ProcessGraph graph = texts.graph(file);
+        StepBlock block = StepBlock.of(graph, graph.node(task)).orElseThrow();
+        List<FormOption> options = destinations(file, block, steps.predecessors(file, graph))
+                .map(it -> steps.item(graph, it))
+                .map(it -> new FormOption(it.element(), it.label()))
+                .toList();
+        return new Prompt(texts.editorForm("move").withChoice("after", options), JsonNodeFactory.instance.objectNode());
+    }
+
+    @Override
+    public DraftFile apply(DraftFile file, String id, ObjectNode answers) {
+        ProcessGraph graph = texts.graph(file);
+        Element task = graph.node(id);
+        Element previous = graph.node(answers.path("after").asString());
+        StepBlock block = StepBlock.of(graph, task).orElseThrow();
+        Optional<Element> lane = new Lanes(graph).of(task);
+        StepInsertion.Condition condition = block.condition().orElse(null);
+        String decision = block.isReview() ? ReviewLoop.decisionKey(block) : null;
+        block.remove();
+        new StepInsertion(graph, previous).insert(task, lane, condition);
+        DraftFile draft = decision == null ? file : reviews.add(file, graph, task, decision, previous);
+        return steps.withoutUnusedForms(texts.withGraph(draft, graph), block.refusals());
+    }
+
+    /** A questionnaire stays among the questionnaires, and a conditional step after the answers that it depends on. */
+    private Stream<Element> destinations(DraftFile file, StepBlock block, List<Element> places) {
+        ProcessGraph graph = block.graph();
+        List<Element> nodes = block.nodes();
+        Element first = block.condition().isPresent() ? graph.source(block.entry()) : block.task();
+        return places.stream()
+                .filter(it -> !nodes.contains(it))
+                .filter(it -> !graph.target(StepBlock.onward(graph, it).orElseThrow()).equals(first))
+                .filter(it -> file.isOwnStep(block.task()) || file.isFreeStep(it))
+                .filter(it -> block.condition().isEmpty()
+                        || conditions.areAnswered(file, ModelXml.id(it), block.condition().get().expression()));
+    }
+}

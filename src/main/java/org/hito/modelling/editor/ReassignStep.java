@@ -1,0 +1,105 @@
+package org.hito.modelling.editor;
+
+import java.awt.Rectangle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hito.workflow.region.RequestModel;
+import org.hito.workflow.region.TaskAssignment;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+import org.w3c.dom.Element;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Changes who does a step and by when. The step moves to the lane of its new performers. */
+@Component
+@Order(1)
+class ReassignStep implements GuidedChange {
+
+    private final DraftTexts texts;
+    private final Steps steps;
+    private final Performers performers;
+
+    ReassignStep(DraftTexts texts, Steps steps, Performers performers) {
+        this.texts = texts;
+        this.steps = steps;
+        this.performers = performers;
+    }
+
+    @Override
+    public String key() {
+        return "reassign";
+    }
+
+    @Override
+    public DraftFile.Type type() {
+        return DraftFile.Type.PROCESS;
+    }
+
+    /** Outside the phases, Hito's own forms need the permissions of their standard roles. */
+    @Override
+    public List<Item> items(DraftFile file) {
+        ProcessGraph graph = texts.graph(file);
+        return graph.model().all("userTask").stream()
+                .filter(it -> file.acceptsSteps() && (file.isPhase() || file.isOwnStep(it)))
+                .filter(it -> !Performers.of(it).equals(RequestModel.REQUESTER))
+                .filter(it -> !file.isOwnStep(it) || !ProcessGraph.repeats(it))
+                .map(it -> steps.item(graph, it))
+                .toList();
+    }
+
+    @Override
+    public Prompt prompt(DraftFile file, String id) {
+        Element task = texts.graph(file).node(id);
+        ObjectNode initial = JsonNodeFactory.instance.objectNode().put("who", Performers.of(task));
+        Optional.ofNullable(TaskAssignment.of(it -> task.getAttributeNS(ModelXml.CAMUNDA, it)).workingDays())
+                .ifPresent(it -> initial.put("dueDays", it));
+        return new Prompt(
+                texts.editorForm("reassign")
+                        .withChoice("who", performers.options(file, LocaleContextHolder.getLocale())),
+                initial);
+    }
+
+    @Override
+    public DraftFile apply(DraftFile file, String id, ObjectNode answers) {
+        ProcessGraph graph = texts.graph(file);
+        Lanes lanes = new Lanes(graph);
+        Element task = graph.node(id);
+        String who = answers.path("who").asString();
+        Optional<Element> before = lanes.of(task);
+        Optional<Element> after =
+                who.equals(Performers.of(task)) ? before : lanes.forPerformers(who, performers.laneName(who), task);
+        Performers.assign(task, who);
+        ProcessGraph.setDueDays(task, answers.path("dueDays").asInt(0));
+        if (!after.equals(before)) {
+            changeLane(graph, task, after);
+            before.ifPresent(lanes::removeIfEmpty);
+        }
+        return texts.withGraph(file, graph);
+    }
+
+    private static void changeLane(ProcessGraph graph, Element task, Optional<Element> lane) {
+        Lanes lanes = new Lanes(graph);
+        DiagramCanvas canvas = new DiagramCanvas(graph.model());
+        List<Element> nodes = new ArrayList<>(List.of(task));
+        nodes.addAll(graph.boundaryEvents(task));
+        List<Element> flows = nodes.stream()
+                .flatMap(it -> Stream.concat(graph.incoming(it).stream(), graph.outgoing(it).stream()))
+                .toList();
+        flows.forEach(canvas::erase);
+        int row = lanes.freeRow(lane, task, canvas.bounds(task).x, canvas.bounds(task).width);
+        int distance = row - (int) canvas.bounds(task).getCenterY();
+        for (Element node : nodes) {
+            Rectangle box = canvas.bounds(node);
+            box.translate(0, distance);
+            canvas.drawShape(node, box);
+            lanes.assign(lane, node);
+        }
+        DiagramRouter router = new DiagramRouter(graph);
+        router.route(flows);
+        graph.boundaryEvents(task).forEach(router::label);
+    }
+}

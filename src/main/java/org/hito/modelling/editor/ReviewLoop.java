@@ -1,0 +1,157 @@
+package org.hito.modelling.editor;
+
+import java.awt.Point;
+import java.awt.Rectangle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.hito.form.FieldType;
+import org.hito.workflow.region.RequestModel;
+import org.springframework.stereotype.Component;
+import org.w3c.dom.Element;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Lets a review approve or send back, and in a request also deny. Without an answer, the work is sent back. */
+@Component
+class ReviewLoop {
+
+    static final String APPROVE = "APPROVE";
+    private static final String SEND_BACK = "SEND_BACK";
+    private static final String DENY = "DENY";
+    private static final String DECISION = "reviewDecision";
+    private static final int LABEL_ROOM = 80;
+
+    private final DraftTexts texts;
+
+    ReviewLoop(DraftTexts texts) {
+        this.texts = texts;
+    }
+
+    /** Adds the decision and its reason to the form of a review, and returns the key of the decision. */
+    String ask(FormBuilder form, boolean request) {
+        ObjectNode decision = form.add(FieldType.RADIO, DECISION, text("decision"), true);
+        for (String value : request ? List.of(APPROVE, SEND_BACK, DENY) : List.of(APPROVE, SEND_BACK)) {
+            form.addOption(decision, value, text(value));
+        }
+        String key = decision.path("key").asString();
+        form.add(FieldType.TEXTAREA, "reviewReason", text("reason"), true)
+                .putObject("conditional")
+                .put("hide", "=" + key + " = \"" + APPROVE + "\"");
+        return key;
+    }
+
+    /** The key of the decision that a review's exit reads. */
+    static String decisionKey(StepBlock review) {
+        return ProcessGraph.condition(review.exit()).replaceFirst(" .*", "");
+    }
+
+    /**
+     * Adds the decision after a review that is already drawn. It reopens the previous task if that can be done again,
+     * and otherwise opens a correction task. A corrected request starts over, because its answers may have changed.
+     *
+     * @return the draft with the form of the correction task, if one is needed
+     */
+    DraftFile add(DraftFile file, ProcessGraph graph, Element review, String key, Element previous) {
+        if (file.isRequest()) {
+            addToRequest(graph, review, key, graph.target(graph.outgoing(start(graph)).get(0)));
+            return file;
+        }
+        Element decision = decide(graph, review, key, 0);
+        if (file.isFreeStep(previous) && !isReview(graph, previous)) {
+            new DiagramRouter(graph).route(List.of(sendBack(graph, decision, previous)));
+            new DiagramRouter(graph).label(decision);
+            return file;
+        }
+        FormBuilder form = FormBuilder.create(file, text("correct"));
+        form.add(FieldType.TEXTAREA, "corrections", text("corrections"), true);
+        String who = isReview(graph, previous) ? Performers.TEAM : Performers.of(previous);
+        Element correction = correction(graph, review, "correct", form.id(), who);
+        draw(graph, review, correction, new Lanes(graph).of(previous));
+        new DiagramRouter(graph)
+                .route(List.of(sendBack(graph, decision, correction), graph.connect(correction, review)));
+        new DiagramRouter(graph).label(decision);
+        return file.in(form.save(texts));
+    }
+
+    /** @param restart where a corrected request goes on */
+    void addToRequest(ProcessGraph graph, Element review, String key, Element restart) {
+        Lanes lanes = new Lanes(graph);
+        DiagramCanvas canvas = new DiagramCanvas(graph.model());
+        DiagramRouter router = new DiagramRouter(graph);
+        Element decision = decide(graph, review, key, LABEL_ROOM);
+        String startForm = start(graph).getAttributeNS(ModelXml.CAMUNDA, "formRef");
+        Element correction = correction(graph, review, "correct-request", startForm, RequestModel.REQUESTER);
+        Element denied = graph.name(
+                graph.add("endEvent", "EndEvent_DeniedIn" + StepBlock.baseName(review), decision), text("denied"));
+        int column = (int) canvas.bounds(decision).getCenterX() + StepLayout.TASK_WIDTH;
+        Rectangle box = canvas.bounds(review);
+        int row = lanes.freeRow(lanes.of(review), review, box.x, column + StepLayout.GATEWAY / 2 - box.x);
+        lanes.assign(lanes.of(review), correction, denied);
+        canvas.drawNode(correction, (int) box.getCenterX(), row);
+        canvas.drawNode(denied, column, row);
+        router.route(List.of(
+                sendBack(graph, decision, correction),
+                graph.setCondition(graph.connect(decision, denied), key + " == '" + DENY + "'", text(DENY)),
+                graph.connect(correction, restart)));
+        router.label(decision);
+        router.label(denied);
+    }
+
+    private static Element start(ProcessGraph graph) {
+        return graph.model().all("startEvent").stream()
+                .filter(it -> it.hasAttributeNS(ModelXml.CAMUNDA, "formRef"))
+                .findFirst()
+                .orElseThrow(UnreadableFile::new);
+    }
+
+    private static boolean isReview(ProcessGraph graph, Element task) {
+        return StepBlock.onward(graph, task).filter(it -> !graph.source(it).equals(task)).isPresent();
+    }
+
+    /** Puts the gateway into the review's only flow, which leaves it to the right. */
+    private Element decide(ProcessGraph graph, Element review, String key, int extraWidth) {
+        DiagramCanvas canvas = new DiagramCanvas(graph.model());
+        Lanes lanes = new Lanes(graph);
+        Element onward = graph.outgoing(review).get(0);
+        Rectangle box = canvas.bounds(review);
+        int right = box.x + box.width;
+        int row = (int) box.getCenterY();
+        int width = StepLayout.GAP + StepLayout.GATEWAY;
+        canvas.insertSpace(DiagramCanvas.Axis.X, right, width + StepLayout.GAP + extraWidth);
+        Element decision = graph.name(
+                graph.add("exclusiveGateway", "Gateway_DecisionOn" + StepBlock.baseName(review), review),
+                text("gateway"));
+        lanes.assign(lanes.of(review), decision);
+        canvas.drawNode(decision, right + width - StepLayout.GATEWAY / 2, row);
+        List<Point> route = new ArrayList<>(canvas.waypoints(onward));
+        route.set(0, new Point(right + width, row));
+        graph.reconnect(onward, decision, graph.target(onward));
+        canvas.drawEdge(graph.setCondition(onward, key + " == '" + APPROVE + "'", text(APPROVE)), route);
+        canvas.drawEdge(
+                graph.connect(review, decision),
+                List.of(new Point(right, row), new Point(right + StepLayout.GAP, row)));
+        new DiagramRouter(graph).label(onward);
+        return decision;
+    }
+
+    private Element correction(ProcessGraph graph, Element review, String text, String form, String who) {
+        return graph.addTask(
+                "UserTask_Correct" + StepBlock.baseName(review), review, text(text), text(text + ".help"), form, who);
+    }
+
+    private static void draw(ProcessGraph graph, Element review, Element correction, Optional<Element> lane) {
+        Lanes lanes = new Lanes(graph);
+        DiagramCanvas canvas = new DiagramCanvas(graph.model());
+        Rectangle box = canvas.bounds(review);
+        canvas.drawNode(correction, (int) box.getCenterX(), lanes.freeRow(lane, review, box.x, box.width));
+        lanes.assign(lane, correction);
+    }
+
+    private Element sendBack(ProcessGraph graph, Element decision, Element target) {
+        return graph.name(graph.connectOtherwise(decision, target), text(SEND_BACK));
+    }
+
+    private Wording text(String key) {
+        return texts.wording("review." + key);
+    }
+}

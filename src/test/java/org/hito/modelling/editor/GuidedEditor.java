@@ -1,0 +1,91 @@
+package org.hito.modelling.editor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.hito.form.FormOption;
+import org.hito.form.FormSchema;
+import org.hito.platform.MessageBundles;
+import org.hito.workflow.assignment.Assignees;
+import org.hito.workflow.engine.ModelChecks;
+import org.springframework.context.MessageSource;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Makes guided changes to a draft in memory, in a community without groups or people. */
+public final class GuidedEditor {
+
+    private static final JsonMapper JSON =
+            JsonMapper.builder().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES).build();
+
+    private final GuidedChanges changes;
+    private final RequestTemplate requests;
+    private SortedMap<String, byte[]> own = new TreeMap<>();
+
+    public GuidedEditor() {
+        MessageSource messages = MessageBundles.of("i18n/model-editor");
+        DraftTexts texts;
+        try {
+            texts = new DraftTexts(messages);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        Steps steps = new Steps(texts);
+        Performers performers = new Performers(mock(Assignees.class), messages);
+        AnswerConditions conditions = new AnswerConditions(texts);
+        ReviewLoop reviews = new ReviewLoop(texts);
+        requests = new RequestTemplate(texts, performers, reviews);
+        changes = new GuidedChanges(List.of(
+                new AddStep(texts, steps, performers, conditions, reviews),
+                new ReassignStep(texts, steps, performers),
+                new MoveStep(texts, steps, conditions, reviews),
+                new RemoveStep(texts, steps),
+                new ChangeLimit(texts, conditions),
+                new ChangeStarters(texts, performers),
+                new ChangeQuestion(texts),
+                new AddQuestion(texts, new ModelChecks()),
+                new ChangeThreshold(texts)));
+    }
+
+    public SortedMap<String, byte[]> files() {
+        return own;
+    }
+
+    public GuidedEditor reset(SortedMap<String, byte[]> files) {
+        own = files;
+        return this;
+    }
+
+    /** @param answers JSON, with optional quotes around names */
+    public GuidedEditor apply(String change, String name, String element, String answers) {
+        assertThat(elements(change, name)).contains(element);
+        own = changes.find(file(name), change).apply(file(name), element, (ObjectNode) JSON.readTree(answers)).own();
+        return this;
+    }
+
+    /** Returns the name of the process file. */
+    public String createRequest(String answers) {
+        DraftFile process = requests.create(own, (ObjectNode) JSON.readTree(answers));
+        own = process.own();
+        return process.name();
+    }
+
+    List<String> elements(String change, String name) {
+        return changes.find(file(name), change).items(file(name)).stream().map(GuidedChange.Item::element).toList();
+    }
+
+    List<String> options(String change, String name, String element, String field) {
+        FormSchema form = changes.find(file(name), change).prompt(file(name), element).schema();
+        return form.field(field).orElseThrow().options().stream().map(FormOption::value).toList();
+    }
+
+    DraftFile file(String name) {
+        return new DraftFile(name, own);
+    }
+}
