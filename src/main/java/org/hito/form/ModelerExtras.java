@@ -20,6 +20,10 @@ final class ModelerExtras {
 
     static void normalise(ObjectNode form) {
         form.remove("versionTag");
+        // Both platforms use the same form library, so only the components matter.
+        if (form.path("executionPlatform").asString("").equals("Camunda Cloud")) {
+            form.put("executionPlatform", "Camunda Platform").put("executionPlatformVersion", "7.24.0");
+        }
         children(form, "Field");
     }
 

@@ -58,14 +58,12 @@ final class SchemaRules {
                 refuse("", SchemaReason.of("attribute", attribute));
             }
         }
-        if (!form.path("id").asString("").matches("[A-Za-z][A-Za-z0-9_-]{0,60}")) {
+        if (form.path("id").asString("").isBlank()) {
+            refuse("", SchemaReason.of("id-missing"));
+        } else if (!form.path("id").asString("").matches("[A-Za-z][A-Za-z0-9_-]{0,60}")) {
             refuse("", SchemaReason.of("id"));
         }
 
-        if (!form.path("executionPlatform").asString("Camunda Platform").equals("Camunda Platform")
-                || !form.path("executionPlatformVersion").asString("7.24").startsWith("7.")) {
-            refuse("", SchemaReason.of("platform"));
-        }
         if (!form.path("components").isArray() || form.path("components").isEmpty()) {
             refuse("", SchemaReason.of("empty"));
             return;

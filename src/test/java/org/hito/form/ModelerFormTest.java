@@ -1,6 +1,7 @@
 package org.hito.form;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hito.form.TestForms.complete;
 import static org.hito.form.TestForms.errors;
 
@@ -68,5 +69,18 @@ class ModelerFormTest {
         assertThat(errors(complete(form, "{'code':'abc','share':0.5}"))).isEmpty();
         assertThat(errors(complete(form, "{'code':'abcd','share':0.6}"))).hasSize(2);
         assertThat(errors(complete(form, "{'code':'A'}"))).containsExactly("code pattern");
+    }
+
+    @Test
+    void aCamunda8FormIsAcceptedIfItsComponentsAre() {
+        String form =
+                """
+                {"id":"review","type":"default","executionPlatform":"Camunda Cloud","executionPlatformVersion":"8.6.0",
+                 "schemaVersion":17,"components":[{"type":"textfield","key":"note","label":"Nota"}]}
+                """;
+
+        assertThat(FormSchema.read("forms/creation/review.form", form).fields()).hasSize(1);
+        assertThatThrownBy(() -> FormSchema.read("forms/creation/review.form", form.replace("textfield", "iframe")))
+                .hasMessageContaining("“iframe” is not supported");
     }
 }

@@ -200,8 +200,7 @@ class SchemaRefusalTest {
             quoteCharacter = '`',
             textBlock =
                     """
-            'Camunda Platform'                   | 'Camunda Cloud'                   | Camunda 7
-            '7.24.0'                             | '8.6.0'                           | Camunda 7
+            'id':'sample',                       | ``                                | has no id
             'id':'sample'                        | 'id':'Sample Form'                | letters, digits and hyphens
             'type':'default'                     | 'type':'default','type':'default' | Duplicate
             'components':                        | 'components':[],'exporter':       | at least one component

@@ -18,6 +18,7 @@ import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.Documentation;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.hito.platform.ReadOnce;
+import org.hito.workflow.region.ConnectedModel;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -55,7 +56,9 @@ class CamundaModels implements Models {
     }
 
     private String xml(ProcessDefinition definition, Locale locale) {
-        BpmnModelInstance model = model(definition);
+        BpmnModelInstance model = ConnectedModel.hasLinks(model(definition))
+                ? Bpmn.readModelFromStream(repository.getProcessModel(definition.getId()))
+                : model(definition);
         return Bpmn.convertToString(spanish(locale) ? model : translated(model.clone(), definition.getId(), locale));
     }
 

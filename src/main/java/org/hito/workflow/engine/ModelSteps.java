@@ -20,6 +20,7 @@ import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.engine.Models.Kind;
 import org.hito.workflow.engine.Models.Step;
 import org.hito.workflow.engine.Processes.ProcessNode;
+import org.hito.workflow.region.ConnectedModel;
 import org.jspecify.annotations.Nullable;
 
 /** Reads from a model what people need for following it. */
@@ -30,7 +31,7 @@ final class ModelSteps {
     /** Named steps in the order of the flow. */
     static List<Step> of(BpmnModelInstance model) {
         List<FlowNode> nodes = FlowOrder.of(model);
-        nodes.removeIf(it -> it instanceof Gateway || it instanceof SubProcess || it.getName() == null);
+        nodes.removeIf(it -> it instanceof Gateway || it instanceof SubProcess || it.getName() == null || ConnectedModel.link(it).isPresent());
         return nodes.stream()
                 .map(it -> new Step(
                         it.getId(),

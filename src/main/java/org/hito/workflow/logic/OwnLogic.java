@@ -47,7 +47,7 @@ class OwnLogic {
         List<RuleTask> tasks = variables(execution).ruleTasks().stream()
                 .filter(it -> it.result().name().equals(name))
                 .toList();
-        return tasks.size() == 1 ? evaluate(execution, tasks.get(0)) : answers.latest(execution, name);
+        return tasks.size() == 1 ? evaluate(execution, tasks.get(0)) : answers.latest(execution, name, () -> scope(execution).map(TaskScope::initiative));
     }
 
     void runRuleTask(ExecutionEntity execution) {
@@ -108,7 +108,7 @@ class OwnLogic {
                 .orElse(entry));
     }
 
-    /** A chamber's own process belongs to the same record as its caller. */
+    /** A chamber's own process belongs to the same record as its caller, or else is a request. */
     Optional<TaskScope> scope(ExecutionEntity execution) {
         String process = execution.getProcessDefinition().getKey();
         return scopes.stream()
@@ -116,7 +116,11 @@ class OwnLogic {
                 .findFirst()
                 .map(it -> it.scope(process, execution.getProcessBusinessKey()))
                 .or(() -> Optional.ofNullable(execution.getProcessInstance().getSuperExecution())
-                        .flatMap(this::scope));
+                        .flatMap(this::scope))
+                .or(() -> scopes.stream()
+                        .filter(it -> it.handlesOwnProcess(execution.getProcessBusinessKey()))
+                        .findFirst()
+                        .map(it -> it.scope(process, execution.getProcessBusinessKey())));
     }
 
     private OwnVariables variables(ExecutionEntity execution) {

@@ -7,6 +7,7 @@ import org.camunda.bpm.engine.impl.bpmn.behavior.DmnBusinessRuleTaskActivityBeha
 import org.camunda.bpm.engine.impl.bpmn.behavior.ExternalTaskActivityBehavior;
 import org.camunda.bpm.engine.impl.bpmn.behavior.TaskActivityBehavior;
 import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
+import org.camunda.bpm.engine.impl.el.Expression;
 import org.camunda.bpm.engine.impl.el.ReadOnlyMapELResolver;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.ProcessDefinitionEntity;
@@ -22,6 +23,7 @@ import org.camunda.bpm.impl.juel.jakarta.el.ELResolver;
 import org.camunda.bpm.spring.boot.starter.configuration.Ordering;
 import org.camunda.bpm.spring.boot.starter.configuration.impl.AbstractCamundaConfiguration;
 import org.hito.workflow.engine.ParseListeners;
+import org.hito.workflow.region.MemberCondition;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.annotation.Order;
@@ -40,9 +42,15 @@ class OwnLogicPlugin extends AbstractCamundaConfiguration {
 
     @Override
     public void preInit(SpringProcessEngineConfiguration engine) {
+        engine.setCacheFactory(new ConnectedModels());
         // The default manager was created before EngineSettings limited the beans, and would resolve all of them.
         engine.setExpressionManager(
                 new SpringExpressionManager(application, Objects.requireNonNull(engine.getBeans())) {
+                    @Override
+                    public Expression createExpression(String expression) {
+                        return super.createExpression(MemberCondition.rewrite(expression));
+                    }
+
                     @Override
                     protected ELResolver createElResolver() {
                         CompositeELResolver resolvers = new CompositeELResolver();
@@ -51,6 +59,7 @@ class OwnLogicPlugin extends AbstractCamundaConfiguration {
                         return resolvers;
                     }
                 });
+        ParseListeners.add(engine, new OwnCalls());
         ParseListeners.add(engine, new AbstractBpmnParseListener() {
             @Override
             public void parseProcess(Element element, ProcessDefinitionEntity process) {

@@ -1,24 +1,32 @@
 package org.hito.workflow.logic;
 
-import java.io.ByteArrayInputStream;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.delegate.DelegateExecution;
 import org.camunda.bpm.engine.repository.ProcessDefinition;
-import org.camunda.bpm.model.bpmn.Bpmn;
+import org.hito.workflow.known.GivenAnswers;
+import org.hito.workflow.region.ConnectedModel;
+import org.hito.workflow.region.MemberCondition;
 import org.hito.workflow.region.OwnVariables;
 import org.hito.workflow.region.OwnVariables.Kind;
+import org.hito.workflow.region.OwnVariables.MemberAnswers;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
 import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -31,11 +39,17 @@ public class ProcessAnswers {
 
     private final RepositoryService repository;
     private final FormEntries entries;
+    private final List<GivenAnswers> given;
+    private final JdbcClient jdbc;
+    private final JsonMapper json;
     private final Map<String, OwnVariables> byDefinition = new ConcurrentHashMap<>();
 
-    ProcessAnswers(RepositoryService repository, FormEntries entries) {
+    ProcessAnswers(RepositoryService repository, FormEntries entries, List<GivenAnswers> given, JdbcClient jdbc, JsonMapper json) {
         this.repository = repository;
         this.entries = entries;
+        this.given = given;
+        this.jdbc = jdbc;
+        this.json = json;
     }
 
     /** The keys of the answers that a condition or table reads and that differ between two versions of a form's data. */
@@ -53,14 +67,56 @@ public class ProcessAnswers {
 
     /** The newest answer. Without one, a checkbox is false and anything else is null. */
     @Nullable
-    Object latest(DelegateExecution execution, String name) {
+    Object latest(DelegateExecution execution, String name, Supplier<Optional<UUID>> initiative) {
         OwnVariables own = variables(execution.getProcessDefinitionId());
-        JsonNode answer = own.formsAsking(name).stream()
-                .flatMap(form -> entries.newestAbout(execution.getProcessBusinessKey(), form).stream())
+        String businessKey = execution.getProcessBusinessKey();
+        Optional<MemberAnswers> members = own.memberAnswers(name);
+        if (members.isPresent()) {
+            return MemberCondition.of(name).orElseThrow().holds(ofMembers(businessKey, members.get()));
+        }
+        Optional<ObjectNode> data = own.sources(name).stream()
+                .flatMap(it -> (it.ofInitiative()
+                                ? initiative.get().flatMap(id -> ofInitiative(id, it.form()))
+                                : newest(businessKey, List.of(it.form())))
+                        .stream())
+                .findFirst()
+                .or(() -> newest(businessKey, own.formsAsking(name)));
+        return value(
+                own.named(name).get(0).kind(), data.map(it -> it.path(name)).orElse(MissingNode.getInstance()));
+    }
+
+    private Optional<ObjectNode> newest(String businessKey, List<String> forms) {
+        return forms.stream()
+                .flatMap(form -> entries.newestAbout(businessKey, form).stream())
                 .max(Comparator.comparing(FormEntry::at))
-                .map(it -> it.data().path(name))
-                .orElse(MissingNode.getInstance());
-        return value(own.named(name).get(0).kind(), answer);
+                .map(FormEntry::data);
+    }
+
+    private Optional<ObjectNode> ofInitiative(UUID initiative, String form) {
+        return given.stream().flatMap(it -> it.given(initiative, form).stream()).findFirst();
+    }
+
+    /** The answers of the step's last run, whose tasks were all open when the last of them was created. */
+    private List<Map<String, Optional<Object>>> ofMembers(String businessKey, MemberAnswers step) {
+        return jdbc
+                .sql(
+                        """
+                        WITH answer AS (
+                          SELECT DISTINCT ON (e.task) e.data, t.created, t.done_at
+                          FROM inbox_entry e JOIN inbox_task t ON t.id = e.task
+                          WHERE e.business_key = ? AND e.form = ? ORDER BY e.task, e.at DESC)
+                        SELECT data FROM answer, (SELECT max(created) AS opened FROM answer) last_run
+                        WHERE created = opened OR done_at > opened
+                        """)
+                .params(businessKey, step.form())
+                .query((row, n) -> json.readTree(row.getString("data")))
+                .list()
+                .stream()
+                .map(data -> step.answers().stream()
+                        .collect(Collectors.toMap(
+                                OwnVariables.Variable::name,
+                                it -> Optional.ofNullable(value(it.kind(), data.path(it.name()))))))
+                .toList();
     }
 
     private static @Nullable Object value(Kind kind, JsonNode answer) {
@@ -80,6 +136,6 @@ public class ProcessAnswers {
         String file = definition.getResourceName();
         // The engine's cached model is not safe to read from several threads.
         return OwnVariables.of(
-                file, Bpmn.readModelFromStream(new ByteArrayInputStream(files.get(file))), files, Set.of());
+                file, ConnectedModel.read(Objects.requireNonNull(files.get(file))), files, Set.of());
     }
 }

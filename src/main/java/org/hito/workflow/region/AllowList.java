@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
+import org.springframework.context.MessageSourceResolvable;
+import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.support.PropertiesLoaderUtils;
 import org.springframework.util.xml.DomUtils;
@@ -39,7 +41,19 @@ final class AllowList {
             "http://camunda.org/schema/modeler/1.0");
 
     private static final Set<String> DRAWINGS =
-            Set.of("collaboration", "laneSet", "textAnnotation", "association", "group", "category");
+            Set.of("collaboration", "laneSet", "textAnnotation", "association", "group", "category",
+            "dataObject", "dataObjectReference", "dataStore", "dataStoreReference", "dataInputAssociation",
+            "dataOutputAssociation", "ioSpecification");
+
+    /** What to draw instead, by a pattern for the name of the unsupported element or attribute. */
+    private static final Map<String, String> ALTERNATIVES = Map.of(
+            "task|receiveTask", "task",
+            "complexGateway|standardLoopCharacteristics|conditionalEventDefinition", "gateway",
+            "(signal|escalation|terminate|compensate|cancel)EventDefinition|transaction|adHocSubProcess", "flow",
+            "camunda\\.(formKey|formData)", "form",
+            "camunda\\.(priority|followUpDate)", "due-date",
+            "camunda\\.(inputOutput|variables)", "answers",
+            "other\\..*", "camunda7");
 
     private static final Set<String> CODE = Set.of(
             "scriptTask",
@@ -153,7 +167,7 @@ final class AllowList {
         boolean warnInside = warn && allowed != null;
         attributes(element).forEach(it -> attribute(name, it, id, warnInside));
         String text = DomUtils.getTextValue(element).strip();
-        if (CONDITIONS.contains(name) ? !conditions.isCondition(text) : !expressions.permits(text)) {
+        if (CONDITIONS.contains(name) ? !conditions.isCondition(MemberCondition.rewrite(text)) : !expressions.permits(text)) {
             rejectExpression(id, text);
         }
         DomUtils.getChildElements(element).forEach(it -> element(it, id, warnInside));
@@ -176,14 +190,23 @@ final class AllowList {
     }
 
     private void unlisted(Node node, String id, boolean warn) {
-        String shown = node.getNodeName();
+        String shown = ElementName.words(node.getLocalName());
         if (CODE.contains(name(node))) {
             faults.add(ModelFault.error(file, id, "code", shown));
         } else if (CANDIDATE_USERS.contains(name(node))) {
             faults.add(ModelFault.error(file, id, "candidate-users", shown));
         } else if (warn) {
-            faults.add(ModelFault.warning(file, id, "unsupported", shown));
+            faults.add(ModelFault.warning(file, id, "unsupported", shown, alternative(name(node))));
         }
+    }
+
+    private static MessageSourceResolvable alternative(String name) {
+        return new DefaultMessageSourceResolvable("model-check.instead."
+                + ALTERNATIVES.entrySet().stream()
+                        .filter(it -> name.matches(it.getKey()))
+                        .map(Map.Entry::getValue)
+                        .findFirst()
+                        .orElse("remove"));
     }
 
     private void rejectExpression(String id, String text) {

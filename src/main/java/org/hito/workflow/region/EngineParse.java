@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Objects;
 import org.camunda.bpm.engine.ParseException;
 import org.camunda.bpm.engine.impl.bpmn.parser.BpmnParser;
-import org.camunda.bpm.engine.impl.cfg.DefaultBpmnParseFactory;
 import org.camunda.bpm.engine.impl.cfg.StandaloneProcessEngineConfiguration;
 import org.camunda.bpm.engine.impl.context.Context;
+import org.camunda.bpm.engine.impl.el.Expression;
 import org.camunda.bpm.engine.impl.el.JuelExpressionManager;
 import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
 
@@ -15,7 +15,12 @@ import org.camunda.bpm.engine.impl.persistence.entity.DeploymentEntity;
 final class EngineParse extends StandaloneProcessEngineConfiguration {
 
     private EngineParse() {
-        setExpressionManager(new JuelExpressionManager());
+        setExpressionManager(new JuelExpressionManager() {
+            @Override
+            public Expression createExpression(String expression) {
+                return super.createExpression(MemberCondition.rewrite(expression));
+            }
+        });
         setEnforceHistoryTimeToLive(true);
         initFormTypes();
         initFormFieldValidators();
@@ -25,7 +30,7 @@ final class EngineParse extends StandaloneProcessEngineConfiguration {
         EngineParse settings = new EngineParse();
         Context.setProcessEngineConfiguration(settings);
         try {
-            new BpmnParser(settings.getExpressionManager(), new DefaultBpmnParseFactory())
+            new BpmnParser(settings.getExpressionManager(), MemberStep::parse)
                     .createParse()
                     .sourceInputStream(new ByteArrayInputStream(content))
                     .deployment(new DeploymentEntity())

@@ -15,7 +15,9 @@ import java.util.stream.Stream;
 final class Expressions {
 
     private static final int MAX_LENGTH = 500;
-    private static final String BUSINESS_KEY = "${execution.processBusinessKey}";
+    /** The Modeler writes it with a number sign. */
+    static final Pattern BUSINESS_KEY = Pattern.compile("[$#]\\{execution\\.processBusinessKey}");
+
     private static final Set<String> BUILT_IN =
             Set.of("initiativeId", "loopCounter", "nrOfInstances", "nrOfActiveInstances", "nrOfCompletedInstances");
     private static final Pattern EMBEDDED = Pattern.compile("[$#]\\{[^}]*}?");
@@ -40,7 +42,7 @@ final class Expressions {
         return EMBEDDED.matcher(text)
                 .results()
                 .map(MatchResult::group)
-                .allMatch(it -> released.contains(it) || it.equals(BUSINESS_KEY) || isCondition(it));
+                .allMatch(it -> released.contains(it) || BUSINESS_KEY.matcher(it).matches() || isCondition(it));
     }
 
     /** Accepts known variables and constants, combined by comparisons, {@code and}, {@code or}, {@code not} and parentheses. */
@@ -124,6 +126,6 @@ final class Expressions {
     }
 
     String variables() {
-        return String.join(", ", variables);
+        return variables.stream().map(MemberCondition::display).collect(Collectors.joining(", "));
     }
 }

@@ -13,8 +13,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.StartEvent;
 import org.camunda.bpm.model.bpmn.instance.SubProcess;
@@ -25,7 +27,8 @@ final class FlowIndex {
     /** The scope of the elements that are in no subprocess. */
     static final String PROCESS = "";
 
-    record Flow(String id, String source, String target, String condition, boolean isDefault) {}
+    /** @param condition as the engine evaluates it */
+    record Flow(String id, String source, String target, String drawnCondition, String condition, boolean isDefault) {}
 
     /** @param scope the subprocess around it, or {@link #PROCESS} */
     record Node(String id, String scope, FlowNode element, List<Flow> outgoing, long incoming) {}
@@ -43,6 +46,7 @@ final class FlowIndex {
                         it.getSource().getId(),
                         it.getTarget().getId(),
                         Graph.condition(it),
+                        MemberCondition.rewrite(Graph.condition(it)),
                         it.getId().equals(it.getSource().getAttributeValue("default"))))
                 .toList();
         for (FlowNode node : model.getModelElementsByType(FlowNode.class)) {
@@ -130,6 +134,46 @@ final class FlowIndex {
     /** Like {@link #after}, without the branches that non-interrupting events start. */
     Set<String> mainFlowAfter(String id) {
         return after(id, it -> Graph.startsSideBranch(it.element()));
+    }
+
+    /** What a token can reach from the start along the open flows, without completing one of the steps. */
+    Set<String> reachedWithout(Predicate<Node> steps, Predicate<Flow> open) {
+        Set<String> reached = new HashSet<>(starts(PROCESS));
+        int known;
+        do {
+            known = reached.size();
+            List<Node> nodes = reached.stream().map(this::node).toList();
+            nodes.forEach(node -> triggers(node.id()).stream()
+                    .filter(Trigger::interrupting)
+                    .forEach(it -> reached.add(it.event())));
+            nodes.stream()
+                    .filter(it -> it.element() instanceof SubProcess)
+                    .forEach(it -> reached.addAll(starts(it.id())));
+            nodes.stream()
+                    .filter(steps.negate().and(it -> !(it.element() instanceof SubProcess)))
+                    .flatMap(it -> exits(it).stream())
+                    .filter(open)
+                    .distinct()
+                    .collect(Collectors.groupingBy(it -> node(it.target()), Collectors.counting()))
+                    .forEach((target, arrivals) -> {
+                        if (!(target.element() instanceof ParallelGateway) || arrivals == target.incoming()) {
+                            reached.add(target.id());
+                        }
+                    });
+        } while (reached.size() > known);
+        return reached;
+    }
+
+    /** The tasks on the branch that a non-interrupting event starts. Empty for any other element. */
+    List<Node> sideTasks(Node event) {
+        if (trigger(event).allMatch(Trigger::interrupting)) {
+            return List.of();
+        }
+        Set<String> branch = after(event.id(), it -> trigger(it).findAny().isPresent());
+        return nodes.values().stream()
+                .filter(it -> branch.contains(it.id()) && isWithin(it.id(), event.scope()))
+                .filter(it -> it.element() instanceof Activity && StandardSteps.waits(it.element()))
+                .toList();
     }
 
     private Stream<String> successors(Node node) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
@@ -53,6 +54,12 @@ final class LogicCheck {
             if (own.named(name).stream().map(Variable::kind).distinct().count() > 1) {
                 faults.add(ModelFault.error(file, "", "answer-types", name));
             }
+            Set<String> forms = own.sources(name).stream()
+                    .map(OwnVariables.Source::form)
+                    .collect(Collectors.toCollection(TreeSet::new));
+            if (forms.size() > 1) {
+                faults.add(ModelFault.error(file, "", "answer-ambiguous", name, String.join(", ", forms)));
+            }
         }
     }
 
@@ -75,7 +82,9 @@ final class LogicCheck {
             if (!own.isRead(key) || own.names().contains(key)) {
                 continue;
             }
-            if (own.isFree(key)) {
+            if (own.isFree(key) && MemberStep.is(task)) {
+                faults.add(ModelFault.error(file, task.getId(), "members-quantifier", key));
+            } else if (own.isFree(key)) {
                 faults.add(ModelFault.error(file, task.getId(), "answer-unreadable", key));
             } else if (!keys(file, task, shipped).contains(key)) {
                 // Where the shipped model reads the name too, the condition works: it gets Hito's value.

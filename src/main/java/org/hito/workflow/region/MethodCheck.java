@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
-import org.camunda.bpm.model.bpmn.instance.UserTask;
 
 /**
  * Holds the course of an initiative to the method, whatever else a region changes: each phase ends before the council, with evidence,
@@ -22,9 +22,11 @@ final class MethodCheck {
     static final String PHASE = "phase-";
     static final String COUNCIL = "council-approval";
     private static final String OPERATION = "ServiceTask_BeginOperation";
-    private static final String SUBMISSION = "UserTask_SubmitMilestone";
+    static final String SUBMISSION = "UserTask_SubmitMilestone";
     static final String FUNDING = "UserTask_SecureResources";
     private static final String FUNDED = "phase-structuring";
+    private static final String END = "EndEvent_PhaseSubmitted";
+    private static final String CONSULTATION = "ServiceTask_RequestOpinions";
     private static final String AGAIN = "round";
 
     /** What a milestone is checked for before it is submitted, by phase. */
@@ -56,15 +58,12 @@ final class MethodCheck {
         }
     }
 
-    /** Checks a process that replaces none of Hito's. No module knows whom its tasks are for. */
+    /** Checks a process that replaces none of Hito's. */
     static void checkAdded(String file, BpmnModelInstance model, List<ModelFault> faults) {
         if (file.contains("/" + PHASE)) {
             faults.add(ModelFault.error(file, "", "four-phases", LIFE));
-        } else if (RequestModel.of(model).isPresent()) {
-            return;
-        } else if (!model.getModelElementsByType(UserTask.class).isEmpty()) {
-            faults.add(ModelFault.error(file, "", "own-process"));
-        } else if (!model.getModelElementsByType(CallActivity.class).isEmpty()) {
+        } else if (RequestModel.of(model).isEmpty()
+                && !model.getModelElementsByType(CallActivity.class).isEmpty()) {
             faults.add(ModelFault.warning(file, "", "own-process-calls"));
         }
     }
@@ -86,8 +85,13 @@ final class MethodCheck {
     }
 
     private void phase(String id) {
-        must(SUBMISSION, EndEvent.class::isInstance);
-        must("ServiceTask_CompileDossier", EndEvent.class::isInstance);
+        List<FlowNode> earlyEnds = reachedWithout(SUBMISSION)
+                .filter(it -> it instanceof EndEvent && !it.getId().equals(END))
+                .toList();
+        String proposal = id.equals(FUNDED) ? CONSULTATION : CHECKS.getOrDefault(id, SUBMISSION);
+        earlyEnds.forEach(it -> refuse(it, "early-end", name(proposal)));
+        must(SUBMISSION, it -> it.getId().equals(END));
+        must("ServiceTask_CompileDossier", it -> it instanceof EndEvent && !earlyEnds.contains(it));
         if (CHECKS.containsKey(id)) {
             must(CHECKS.get(id), it -> it.getId().equals(SUBMISSION));
         }
@@ -101,25 +105,37 @@ final class MethodCheck {
                     .stream()
                     .anyMatch(it -> it.getId().equals(SUBMISSION));
             if (past) {
-                refuse(null, "funding", FUNDING);
+                refuse(null, "funding", name(FUNDING));
             }
         }
         boolean back = graph.nodes().stream()
                 .flatMap(it -> it.getOutgoing().stream())
-                .filter(MethodCheck::isAgain)
+                .filter(it -> isAgain(it))
                 .anyMatch(it -> graph.reached(it.getTarget(), node -> false).stream()
                         .anyMatch(node -> node.getId().equals(SUBMISSION)));
         if (!back) {
-            refuse(null, "resubmission", "${round > 1}", SUBMISSION);
+            refuse(null, "resubmission", "${round > 1}", name(SUBMISSION));
         }
     }
 
     /** No way leads to the goal without this station. */
     private void must(String station, Predicate<FlowNode> goal) {
-        if (graph.reached(graph.start(), it -> it.getId().equals(station) || Graph.startsSideBranch(it)).stream()
-                .anyMatch(goal)) {
-            refuse(null, "evidence", station);
+        if (reachedWithout(station).anyMatch(goal)) {
+            refuse(null, "evidence", name(station));
         }
+    }
+
+    private Stream<FlowNode> reachedWithout(String station) {
+        return graph.reached(graph.start(), it -> it.getId().equals(station) || Graph.startsSideBranch(it)).stream();
+    }
+
+    /** The id, if the model has lost the element. */
+    private Object name(String id) {
+        return graph.nodes().stream()
+                .filter(it -> it.getId().equals(id))
+                .<Object>map(ElementName::of)
+                .findFirst()
+                .orElse(id);
     }
 
     private static List<FlowNode> after(FlowNode node) {
@@ -127,7 +143,12 @@ final class MethodCheck {
     }
 
     private static boolean isAgain(SequenceFlow flow) {
-        return Graph.condition(flow).matches("\\$\\{" + AGAIN + " > 1}");
+        return isAgain(Graph.condition(flow));
+    }
+
+    /** Whether the condition leads into a later round of a phase. */
+    static boolean isAgain(String condition) {
+        return condition.matches("\\$\\{" + AGAIN + " > 1}");
     }
 
     private static boolean isPhase(FlowNode node) {

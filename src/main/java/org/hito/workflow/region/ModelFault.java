@@ -2,8 +2,11 @@ package org.hito.workflow.region;
 
 import java.util.List;
 import java.util.Locale;
+import org.camunda.bpm.model.bpmn.BpmnModelInstance;
+import org.camunda.bpm.model.xml.instance.ModelElementInstance;
 import org.hito.form.SchemaReason;
 import org.hito.platform.MessageBundles;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
 /**
@@ -11,8 +14,13 @@ import org.springframework.context.MessageSource;
  *
  * @param element the id of the element or field; empty if the problem concerns the whole file
  * @param key the message, without its prefix {@code model-check.}
+ * @param name how Camunda Modeler shows the element, if it is part of a process
  */
-public record ModelFault(String file, String element, Severity severity, String key, List<Object> arguments) {
+public record ModelFault(String file, String element, Severity severity, String key, List<Object> arguments, @Nullable ElementName name) {
+
+    public ModelFault(String file, String element, Severity severity, String key, List<Object> arguments) {
+        this(file, element, severity, key, arguments, null);
+    }
 
     public enum Severity {
         /** The file cannot be used. */
@@ -54,12 +62,19 @@ public record ModelFault(String file, String element, Severity severity, String 
     }
 
     ModelFault asWarning() {
-        return new ModelFault(file, element, Severity.WARNING, key, arguments);
+        return new ModelFault(file, element, Severity.WARNING, key, arguments, name);
+    }
+
+    /** The same problem with the name that its element has in the model. */
+    ModelFault namedIn(BpmnModelInstance model) {
+        ModelElementInstance found = element.isEmpty() ? null : model.getModelElementById(element);
+        return found == null ? this : new ModelFault(file, element, severity, key, arguments, ElementName.of(found));
     }
 
     /** What is wrong and how to fix it. */
     public String message(Locale locale) {
-        return MESSAGES.getMessage("model-check." + key, arguments.toArray(), locale);
+        String text = MESSAGES.getMessage("model-check." + key, arguments.toArray(), locale);
+        return name == null ? text : MESSAGES.getMessage(name, locale) + ": " + text;
     }
 
     @Override

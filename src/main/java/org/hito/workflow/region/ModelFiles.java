@@ -1,6 +1,7 @@
 package org.hito.workflow.region;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
@@ -57,5 +58,12 @@ public final class ModelFiles {
                 .filter(it -> it instanceof UserTask
                         || request && it instanceof StartEvent && !formRef(it).isEmpty())
                 .toList();
+    }
+
+    /** The path of the process with this id. */
+    static Optional<String> process(String id, Map<String, byte[]> files) {
+        return files.keySet().stream()
+                .filter(it -> it.endsWith("/" + id + ".bpmn"))
+                .findFirst();
     }
 }

@@ -18,9 +18,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
+import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.ConditionExpression;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
+import org.camunda.bpm.model.bpmn.instance.StartEvent;
+import org.camunda.bpm.model.bpmn.instance.SubProcess;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.form.FieldType;
 import org.hito.form.FormField;
@@ -49,8 +52,19 @@ public final class OwnVariables {
     /** A business rule task that evaluates one of the chamber's own tables. */
     public record RuleTask(String id, String decision, Map<String, Kind> inputs, Variable result) {}
 
+    /**
+     * A form of another process that gives an answer.
+     *
+     * @param ofInitiative whether the form is answered for the initiative, whatever the reading process is about
+     */
+    public record Source(String form, boolean ofInitiative) {}
+
+    /** The form of a {@link MemberStep}, with the answers that one {@link MemberCondition} reads. */
+    public record MemberAnswers(String form, List<Variable> answers) {}
+
     private static final String REWORKED_FORM = "${stepForm}";
     static final Pattern NAME = Pattern.compile("[A-Za-z]\\w{0,99}");
+    private static final Pattern WORD = Pattern.compile("[A-Za-z]\\w*");
     private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"");
 
     /** Variables that no released condition mentions, names of the engine, and keywords of JUEL and FEEL. */
@@ -68,6 +82,9 @@ public final class OwnVariables {
     private final Map<String, Kind> expectedKinds = new HashMap<>();
     private final Map<String, List<Variable>> byElement = new LinkedHashMap<>();
     private final Map<String, List<Variable>> byForm = new LinkedHashMap<>();
+
+    private final Map<String, MemberAnswers> byMemberCondition = new LinkedHashMap<>();
+    private final Map<String, Set<Source>> sources = new LinkedHashMap<>();
 
     private OwnVariables(BpmnModelInstance model, Set<String> hitoVariables) {
         this.hitoVariables = new HashSet<>(hitoVariables);
@@ -94,6 +111,8 @@ public final class OwnVariables {
                 own.addAnswers(task, fields(file, task, allFiles));
             }
         }
+        own.addMemberConditions(file, model, allFiles);
+        own.addOtherAnswers(file, model, allFiles);
         List<Variable> carriedOver = own.all();
         model.getModelElementsByType(UserTask.class).stream()
                 .filter(it -> REWORKED_FORM.equals(it.getCamundaFormRef()))
@@ -126,7 +145,19 @@ public final class OwnVariables {
 
     /** The answers that the process reads, by form id. */
     public Map<String, List<Variable>> answers() {
-        return Map.copyOf(byForm);
+        Map<String, List<Variable>> all = new HashMap<>(byForm);
+        byMemberCondition.values().forEach(it -> all.merge(it.form(), it.answers(), OwnVariables::union));
+        return all;
+    }
+
+    /** Empty unless the variable stands for a valid {@link MemberCondition}. */
+    public Optional<MemberAnswers> memberAnswers(String name) {
+        return Optional.ofNullable(byMemberCondition.get(name));
+    }
+
+    /** The forms of other processes that give this answer. The check accepts only one. */
+    public Set<Source> sources(String name) {
+        return sources.getOrDefault(name, Set.of());
     }
 
     /** One entry for each way in which the process sets the variable. */
@@ -193,13 +224,16 @@ public final class OwnVariables {
 
     static Set<String> namesInConditions(BpmnModelInstance model) {
         return model.getModelElementsByType(ConditionExpression.class).stream()
-                .flatMap(it -> namesIn(it.getTextContent()))
+                .flatMap(it -> namesIn(MemberCondition.rewrite(it.getTextContent())))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** The editable top-level fields of a task's form. */
     static List<FormField> fields(String file, FlowNode task, Map<String, byte[]> files) {
-        String path = ModelFiles.formPath(file, task);
+        return fields(ModelFiles.formPath(file, task), files);
+    }
+
+    private static List<FormField> fields(String path, Map<String, byte[]> files) {
         byte[] content = files.get(path);
         try {
             return content == null
@@ -292,6 +326,82 @@ public final class OwnVariables {
         }
     }
 
+    private void addMemberConditions(String file, BpmnModelInstance model, Map<String, byte[]> files) {
+        List<FlowNode> steps =
+                ModelFiles.withForms(model).stream().filter(MemberStep::is).toList();
+        for (String name : read) {
+            MemberCondition.of(name)
+                    .filter(it -> new Expressions(Vocabulary.of(Map.of()), it.keys()).isCondition(it.expression()))
+                    .ifPresent(it -> addMemberCondition(name, it.keys(), file, steps, files));
+        }
+    }
+
+    /** Exactly one form must have all the keys. */
+    private void addMemberCondition(
+            String name, Set<String> keys, String file, List<FlowNode> steps, Map<String, byte[]> files) {
+        Map<String, MemberAnswers> byStep = new HashMap<>();
+        for (FlowNode step : steps) {
+            List<Variable> answers = answersIn(fields(file, step, files), false)
+                    .filter(it -> keys.contains(it.name()))
+                    .toList();
+            if (answers.size() == keys.size()) {
+                byStep.put(step.getId(), new MemberAnswers(ModelFiles.formRef(step), answers));
+            }
+        }
+        if (Set.copyOf(byStep.values()).size() == 1) {
+            byStep.forEach((step, answers) -> {
+                byMemberCondition.put(name, answers);
+                set(step, new Variable(name, Kind.BOOLEAN, List.of(true, false), false));
+            });
+        }
+    }
+
+    /** Other processes are searched only for the names that this one reads and does not use itself. */
+    private void addOtherAnswers(String file, BpmnModelInstance model, Map<String, byte[]> files) {
+        Set<String> wanted = read.stream().filter(this::isFree).collect(Collectors.toCollection(HashSet::new));
+        wanted.removeAll(names());
+        externalSteps.values().forEach(it -> wanted.removeAll(it.outputs().keySet()));
+        if (wanted.isEmpty() || !TaskAssignment.isExtensible(ModelFiles.id(file))) {
+            return;
+        }
+        for (FlowNode step : ModelFiles.withForms(model)) {
+            FormField.flatten(fields(file, step, files)).forEach(it -> wanted.remove(it.key()));
+        }
+        OtherForms others = new OtherForms(files);
+        for (FlowNode node : model.getModelElementsByType(FlowNode.class)) {
+            Set<OtherForms.Form> forms = node instanceof CallActivity
+                    ? others.calledBy(node)
+                    : node instanceof StartEvent && !(node.getParentElement() instanceof SubProcess)
+                            ? others.before(ModelFiles.id(file))
+                            : Set.of();
+            for (OtherForms.Form form : forms) {
+                // An initiative that was brought in, or that followed an earlier release, may lack any answer.
+                answersIn(withoutPeople(fields(form.path(), files)), true)
+                        .filter(it -> wanted.contains(it.name()))
+                        .forEach(it -> {
+                            set(node.getId(), it);
+                            sources.computeIfAbsent(it.name(), name -> new LinkedHashSet<>())
+                                    .add(new Source(form.id(), form.ofInitiative()));
+                        });
+            }
+        }
+    }
+
+    private static List<FormField> withoutPeople(List<FormField> fields) {
+        return fields.stream()
+                .flatMap(it -> it.hasKey() ? Stream.of(it) : withoutPeople(editable(it.children())).stream())
+                .filter(it -> !it.properties().getOrDefault("holds", "").matches("person|anybody|phone|mail"))
+                .toList();
+    }
+
+    private void set(String element, Variable variable) {
+        byElement.merge(element, List.of(variable), OwnVariables::union);
+    }
+
+    private static List<Variable> union(List<Variable> first, List<Variable> second) {
+        return Stream.concat(first.stream(), second.stream()).distinct().toList();
+    }
+
     private static Stream<Variable> answersIn(List<FormField> fields, boolean inOptionalGroup) {
         return editable(fields).stream().flatMap(field -> {
             boolean hideable = inOptionalGroup || field.hide().isPresent();
@@ -322,7 +432,7 @@ public final class OwnVariables {
     }
 
     private static Stream<String> namesIn(String expression) {
-        return NAME.matcher(QUOTED.matcher(expression).replaceAll(" "))
+        return WORD.matcher(QUOTED.matcher(expression).replaceAll(" "))
                 .results()
                 .map(MatchResult::group);
     }

@@ -54,11 +54,16 @@ final class ProcessCheck {
         }
     }
 
-    void check(BpmnModelInstance model, OwnVariables own) {
+    /** @param drawn the model before it is {@linkplain ConnectedModel connected} */
+    void check(BpmnModelInstance drawn, BpmnModelInstance model, OwnVariables own) {
         process(model);
         Set<String> readable = new HashSet<>(own.names());
+        // MemberStepCheck explains what is wrong with these.
+        OwnVariables.namesInConditions(model).stream()
+                .filter(it -> MemberCondition.of(it).isPresent())
+                .forEach(readable::add);
         RequestModel.of(model).ifPresent(it -> readable.add(RequestModel.APPROVED));
-        AllowList.check(file, model, words, readable, faults);
+        AllowList.check(file, drawn, words, readable, faults);
         ModelFiles.withForms(model).forEach(this::form);
         model.getModelElementsByType(UserTask.class).forEach(this::userTask);
         model.getModelElementsByType(ServiceTask.class).forEach(this::serviceTask);
@@ -133,7 +138,7 @@ final class ProcessCheck {
         boolean keyed = call.getExtensionElements() != null
                 && call.getExtensionElements().getElements().stream()
                         .anyMatch(it -> it.getAttributeValue("businessKey") != null);
-        if (!keyed) {
+        if (!keyed && !TaskAssignment.isOwn(called)) {
             refuse(call, "business-key");
         }
     }

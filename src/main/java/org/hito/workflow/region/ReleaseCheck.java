@@ -52,7 +52,9 @@ final class ReleaseCheck {
         } else if (file.endsWith(".bpmn")) {
             BpmnModelInstance model = ProcessCheck.read(file, content, faults);
             if (model != null) {
+                int before = faults.size();
                 process(file, content, model);
+                faults.subList(before, faults.size()).replaceAll(it -> it.namedIn(model));
             }
         }
         String folder = file.substring(0, file.lastIndexOf('/') + 1);
@@ -61,9 +63,16 @@ final class ReleaseCheck {
         }
     }
 
-    private void process(String file, byte[] content, BpmnModelInstance model) {
+    private void process(String file, byte[] content, BpmnModelInstance drawn) {
+        LinkCheck.check(file, drawn, faults);
+        if (hasError(file)) {
+            return;
+        }
+        BpmnModelInstance model = ConnectedModel.connect(drawn.clone());
         OwnVariables own = OwnVariables.of(file, model, all, vocabulary.variables());
-        new ProcessCheck(file, vocabulary, it -> contains(all, it), faults).check(model, own);
+        new ProcessCheck(file, vocabulary, it -> contains(all, it), faults).check(drawn, model, own);
+        new MemberStepCheck(file, vocabulary, shipped.keySet(), faults).check(model, own);
+        OwnCallCheck.check(file, model, all, faults);
         logic.check(file, model, own);
         new RequestCheck(file, shipped.keySet(), faults).check(model);
         AssignmentCheck.checkFixedSteps(file, model, shipped.get(file), faults);
@@ -78,8 +87,13 @@ final class ReleaseCheck {
         }
         if (!hasError(file)) {
             // The simulation ignores unsupported elements, so it may be wrong about a folder that has some.
-            boolean certain = !has(file, "unsupported") && (shipped.containsKey(file) || RequestModel.of(model).isPresent());
+            boolean certain = !has(file, "unsupported")
+                    && !has(file, "members-loop")
+                    && (shipped.containsKey(file) || !ModelFiles.withForms(model).isEmpty());
             SimulationCheck.faults(file, model, shipped, all).forEach(it -> faults.add(certain ? it : it.asWarning()));
+            if (TaskAssignment.isExtensible(ModelFiles.id(file))) {
+                faults.addAll(Consequences.of(file, new FlowIndex(model)));
+            }
         }
     }
 

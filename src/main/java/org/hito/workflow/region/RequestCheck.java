@@ -76,6 +76,8 @@ final class RequestCheck {
             reject(node.id(), "request-standard-step");
         } else if (element instanceof EndEvent && topLevel && !StringUtils.hasText(element.getName())) {
             reject(node.id(), "request-outcome");
+        } else if (topLevel && !index.sideTasks(node).isEmpty()) {
+            reject(node.id(), "request-side-task");
         } else if (hasStartForm(node) && !topLevel) {
             faults.add(ModelFault.warning(file, node.id(), "not-a-request"));
         }

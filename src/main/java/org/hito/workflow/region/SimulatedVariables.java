@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
@@ -109,6 +110,16 @@ final class SimulatedVariables {
                 .filter(it -> readBy(it.id()).contains(variable.name()))
                 .map(Flow::condition)
                 .toList();
+        return samples(variable, conditions);
+    }
+
+    /** Every combination of the answers that can make a difference to a condition. */
+    static Stream<Map<String, Optional<Object>>> samples(List<OwnVariables.Variable> answers, String condition) {
+        return combinations(answers.stream()
+                .collect(Collectors.toMap(OwnVariables.Variable::name, it -> samples(it, List.of(condition)))));
+    }
+
+    private static List<Optional<Object>> samples(OwnVariables.Variable variable, List<String> conditions) {
         Stream<String> constants = conditions.stream().flatMap(Expressions::constantsIn);
         Stream<?> values = !variable.values().isEmpty()
                 ? variable.values().stream()

@@ -206,7 +206,7 @@ final class Simulation {
                     ? Optional.of(true)
                     : Conditions.evaluate(flow.condition(), state.variables());
             if (holds.isEmpty()) {
-                return fail(ModelFault.error(file, flow.id(), "condition-type", flow.condition()));
+                return fail(ModelFault.error(file, flow.id(), "condition-type", flow.drawnCondition()));
             }
             if (holds.get()) {
                 chosen.add(flow);
@@ -226,7 +226,7 @@ final class Simulation {
     private boolean areSet(Marking state, String element, Set<String> names) {
         List<String> unset =
                 names.stream().filter(it -> !state.variables().containsKey(it)).toList();
-        unset.forEach(it -> faults.add(ModelFault.error(file, element, "variable-unset", it)));
+        unset.forEach(it -> faults.add(ModelFault.error(file, element, "variable-unset", MemberCondition.display(it))));
         return unset.isEmpty();
     }
 

@@ -7,12 +7,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
 import org.camunda.bpm.model.bpmn.instance.EventBasedGateway;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.ParallelGateway;
+import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.region.FlowIndex.Flow;
 import org.hito.workflow.region.FlowIndex.Node;
 import org.hito.workflow.region.Simulation.Report;
@@ -25,7 +28,7 @@ final class SimulationCheck {
     private final String process;
     private final Set<ModelFault> faults = new LinkedHashSet<>();
 
-    private record Run(FlowIndex index, Map<String, String> steps, Report report) {}
+    private record Run(FlowIndex index, Map<String, String> steps, OwnVariables own, Report report) {}
 
     private SimulationCheck(String file) {
         this.file = file;
@@ -42,6 +45,7 @@ final class SimulationCheck {
         StandardSteps steps = new StandardSteps(file, standard, shipped.keySet());
         Run changed = check.run(model, steps, all);
         check.compare(changed, check.run(standard, steps, Map.of()));
+        check.sharedKeys(changed);
         RequestModel.of(model).ifPresent(it -> check.oneOutcome(changed));
         return List.copyOf(check.faults);
     }
@@ -49,15 +53,24 @@ final class SimulationCheck {
     private Run run(BpmnModelInstance model, StandardSteps standardSteps, Map<String, byte[]> files) {
         FlowIndex index = new FlowIndex(model);
         Map<String, String> steps = standardSteps.in(index);
+        OwnVariables own = OwnVariables.of(file, model, files, Set.of());
+        // What starts in the middle has passed none of the other processes.
+        Map<String, Optional<Object>> unanswered = own.all().stream()
+                .filter(it -> !own.sources(it.name()).isEmpty())
+                .collect(Collectors.toMap(
+                        OwnVariables.Variable::name,
+                        it -> it.nullable() ? Optional.empty() : Optional.of(false),
+                        (first, second) -> first));
         List<Marking> starts = Stream.concat(
                         index.starts(FlowIndex.PROCESS).stream(),
                         StepResults.ALL.entries().getOrDefault(process, List.of()).stream()
                                 .filter(index::contains))
                 .flatMap(start -> SimulatedVariables.atStartOf(process)
-                        .map(it -> Marking.at(start, it, steps.containsKey(start))))
+                        .map(it -> Marking.at(start, it, steps.containsKey(start)))
+                        .map(it -> steps.containsKey(start) ? it.set(unanswered) : it))
                 .toList();
-        SimulatedVariables variables = new SimulatedVariables(index, OwnVariables.of(file, model, files, Set.of()));
-        return new Run(index, steps, new Simulation(file, index, variables, steps.keySet()).run(starts));
+        SimulatedVariables variables = new SimulatedVariables(index, own);
+        return new Run(index, steps, own, new Simulation(file, index, variables, steps.keySet()).run(starts));
     }
 
     /** A failing path hides what follows it, so later findings wait until the earlier ones are fixed. */
@@ -85,6 +98,27 @@ final class SimulationCheck {
                     .findFirst()
                     .ifPresent(it -> wrongOrder(it, standard));
         }
+    }
+
+    /** A condition reads the newest answer, so of two parallel steps the later one would overwrite the other. */
+    private void sharedKeys(Run run) {
+        for (List<String> pair : run.report().concurrent()) {
+            FlowNode other = run.index().node(pair.get(1)).element();
+            if (pair.get(0).compareTo(pair.get(1)) < 0) {
+                List<String> keys = ownAnswers(run, pair.get(1)).toList();
+                ownAnswers(run, pair.get(0))
+                        .filter(keys::contains)
+                        .forEach(it -> faults.add(
+                                ModelFault.warning(file, pair.get(0), "parallel-key", it, ElementName.label(other))));
+            }
+        }
+    }
+
+    private static Stream<String> ownAnswers(Run run, String step) {
+        return run.index().node(step).element() instanceof UserTask task
+                ? run.own().answers().getOrDefault(ModelFiles.formRef(task), List.of()).stream()
+                        .map(OwnVariables.Variable::name)
+                : Stream.empty();
     }
 
     /** A request has one outcome, and asks the council one question at a time. */
@@ -148,7 +182,10 @@ final class SimulationCheck {
         });
         changed.steps().keySet().stream()
                 .filter(it -> !standard.steps().containsKey(it))
-                .forEach(it -> faults.add(ModelFault.warning(file, it, "standard-step-misplaced")));
+                .forEach(it -> faults.add(
+                        changed.index().node(it).element() instanceof UserTask task
+                                ? ModelFault.warning(file, it, "standard-form-misplaced", ModelFiles.formRef(task))
+                                : ModelFault.warning(file, it, "standard-step-misplaced")));
     }
 
     private void waits(Run changed, Run standard) {

@@ -96,7 +96,7 @@ final class StandardSteps {
     static boolean waits(FlowNode node) {
         return node instanceof UserTask
                 || node instanceof CallActivity
-                || node instanceof IntermediateCatchEvent
+                || node instanceof IntermediateCatchEvent && ConnectedModel.link(node).isEmpty()
                 || node instanceof EventBasedGateway
                 || node instanceof ServiceTask task && task.getCamundaTopic() != null;
     }

@@ -16,11 +16,13 @@ import tools.jackson.databind.json.JsonMapper;
  * @param starts by process id
  * @param entries by process id, the elements at which an imported initiative or project can start
  * @param steps by element id, or else by {@link StandardSteps#behaviour}
+ * @param verdicts by process id, the forms whose answers Hito's own check of the phase reads
  */
 record StepResults(
         Map<String, Map<String, List<Object>>> starts,
         Map<String, List<String>> entries,
-        Map<String, Map<String, List<Object>>> steps) {
+        Map<String, Map<String, List<Object>>> steps,
+        Map<String, List<String>> verdicts) {
 
     static final String ANY_ID = "id";
     static final StepResults ALL = load();

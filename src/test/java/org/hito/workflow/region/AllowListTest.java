@@ -10,7 +10,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AllowListTest {
@@ -112,15 +111,15 @@ class AllowListTest {
         assertThat(faults(drawn)).isEmpty();
     }
 
-    @ParameterizedTest
-    @CsvSource({"phase-consolidation, four phases", "legal-review, cannot have user tasks"})
-    void a_new_process_that_would_fail_is_rejected_with_the_way_to_add_steps(String id, String reason) {
+    @Test
+    void a_fifth_phase_is_rejected_with_the_way_to_add_steps() {
+        String id = "phase-consolidation";
         byte[] copy = MODEL.replace("\"phase-strategy\"", "\"" + id + "\"").getBytes(UTF_8);
 
         assertThat(new RegionModels(SHIPPED, new TreeMap<>(Map.of("bpmn/creation/" + id + ".bpmn", copy))).faults())
                 .singleElement()
                 .asString()
-                .contains(reason, "add the steps");
+                .contains("four phases", "add the steps");
     }
 
     private static void assertErrorOnTask(String model) {

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.BpmnModelInstance;
 import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
@@ -15,8 +17,13 @@ import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.CatchEvent;
 import org.camunda.bpm.model.bpmn.instance.ConditionExpression;
 import org.camunda.bpm.model.bpmn.instance.Documentation;
+import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.Gateway;
+import org.camunda.bpm.model.bpmn.instance.IntermediateCatchEvent;
+import org.camunda.bpm.model.bpmn.instance.IntermediateThrowEvent;
+import org.camunda.bpm.model.bpmn.instance.LinkEventDefinition;
+import org.camunda.bpm.model.bpmn.instance.MultiInstanceLoopCharacteristics;
 import org.camunda.bpm.model.bpmn.instance.Process;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.ServiceTask;
@@ -120,6 +127,49 @@ final class Redrawing {
         files.put(
                 "forms/" + file.split("/", -1)[1] + "/" + form + ".form",
                 FORM.formatted(form).getBytes(UTF_8));
+    }
+
+    /** A step that each member of its groups does. */
+    UserTask memberStep(String form) {
+        UserTask task = step(form);
+        task.setLoopCharacteristics(model.newInstance(MultiInstanceLoopCharacteristics.class));
+        return task;
+    }
+
+    /** Replaces the flow by two link events. */
+    void link(SequenceFlow flow, String thrown, String caught) {
+        IntermediateThrowEvent from = add(IntermediateThrowEvent.class);
+        IntermediateCatchEvent to = add(IntermediateCatchEvent.class);
+        from.getEventDefinitions().add(link(thrown));
+        to.getEventDefinitions().add(link(caught));
+        connect(to, flow.getTarget());
+        redirect(flow, from);
+    }
+
+    private LinkEventDefinition link(String name) {
+        LinkEventDefinition definition = model.newInstance(LinkEventDefinition.class);
+        definition.setName(name);
+        return definition;
+    }
+
+    /** Inserts a step that is asked only if the condition holds. */
+    void askIf(SequenceFlow flow, String condition, String form) {
+        ExclusiveGateway gateway = add(ExclusiveGateway.class);
+        SequenceFlow past = insert(flow, gateway);
+        otherwise(past);
+        SequenceFlow taken = connect(gateway, past.getTarget());
+        when(taken, condition);
+        insert(taken, step(form));
+    }
+
+    /** Puts another changed process into the same release. */
+    void include(Redrawing other) {
+        files.putAll(other.files());
+    }
+
+    Map<String, String> texts() {
+        return files().entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> new String(it.getValue(), UTF_8)));
     }
 
     ServiceTask service(String delegate) {
