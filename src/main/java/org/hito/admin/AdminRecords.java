@@ -17,6 +17,8 @@ class AdminRecords implements RecordDeclaration {
                         "community.exported",
                         "upkeep.alarms-had-been-put-away",
                         "upkeep.alarms-put-away",
-                        "upkeep.retried"));
+                        IncidentRepairs.RETRIED,
+                        IncidentRepairs.REASSIGNED,
+                        IncidentRepairs.SKIPPED));
     }
 }

@@ -1,8 +1,10 @@
 package org.hito.admin;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.identity.People;
@@ -13,6 +15,9 @@ import org.hito.workflow.engine.ModelIncidents;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.StuckJobs;
 import org.hito.workflow.external.ExternalTasks;
+import org.hito.workflow.incident.BlockedStep;
+import org.hito.workflow.incident.BlockedSteps;
+import org.hito.workflow.incident.RepairRules;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
@@ -27,6 +32,8 @@ public class Incidents {
     private final People people;
     private final MessageSource texts;
     private final ExternalTasks externalTasks;
+    private final BlockedSteps steps;
+    private final RepairRules rules;
 
     Incidents(
             StuckJobs jobs,
@@ -34,13 +41,15 @@ public class Incidents {
             Models models,
             People people,
             MessageSource texts,
-            ExternalTasks externalTasks) {
+            ExternalTasks externalTasks, BlockedSteps steps, RepairRules rules) {
         this.jobs = jobs;
         this.modelIncidents = modelIncidents;
         this.models = models;
         this.people = people;
         this.texts = texts;
         this.externalTasks = externalTasks;
+        this.steps = steps;
+        this.rules = rules;
     }
 
     /**
@@ -49,6 +58,7 @@ public class Incidents {
      * @param reason in words
      * @param retryable false if the model must be fixed, after which the user repeats the step
      * @param initiative the initiative that a faulty model or an external task blocks
+     * @param may what the reader may do: {@code retry}, {@code reassign} and {@code skip}
      */
     public record Incident(
             String id,
@@ -58,13 +68,15 @@ public class Incidents {
             String reason,
             boolean retryable,
             @Nullable UUID initiative,
-            @Nullable String initiativeName) {}
+            @Nullable String initiativeName,
+            List<String> may) {}
 
     public List<Incident> all(Locale language) {
         PersonView reader = people.current();
         if (!reader.has(Role.ADMINISTRATOR) && !reader.has(Role.AUDITOR)) {
             throw new NotAllowed("problem.administrators-only");
         }
+        boolean repairs = people.permission(Role.ADMINISTRATOR).isGranted();
         Stream<Incident> stuck = jobs.all().stream()
                 .map(it -> new Incident(
                         it.id(),
@@ -74,7 +86,8 @@ public class Incidents {
                         words(it.reason(), language),
                         true,
                         null,
-                        null));
+                        null,
+                        may(repairs, Optional.empty())));
         Stream<Incident> external = externalTasks.stuck(language).stream()
                 .map(it -> new Incident(
                         it.id(),
@@ -84,13 +97,14 @@ public class Incidents {
                         it.reason(),
                         true,
                         it.initiative(),
-                        it.initiativeName()));
-        return Stream.of(stuck, external, modelIncidents.open().stream().map(it -> describe(it, language)))
+                        it.initiativeName(),
+                        may(repairs, steps.of(it))));
+        return Stream.of(stuck, external, modelIncidents.open().stream().map(it -> describe(it, repairs, language)))
                 .flatMap(it -> it)
                 .toList();
     }
 
-    private Incident describe(ModelIncidents.ModelIncident incident, Locale language) {
+    private Incident describe(ModelIncidents.ModelIncident incident, boolean repairs, Locale language) {
         return new Incident(
                 incident.id().toString(),
                 models.name(incident.process(), language),
@@ -102,7 +116,19 @@ public class Incidents {
                         "model-incident.cause." + incident.cause(), new Object[] {incident.detail()}, language),
                 false,
                 incident.initiative(),
-                incident.initiativeName());
+                incident.initiativeName(),
+                may(repairs, Optional.of(steps.of(incident))));
+    }
+
+    /** @param step empty for an automatic step */
+    private List<String> may(boolean administrator, Optional<BlockedStep> step) {
+        if (!administrator) {
+            return List.of();
+        }
+        List<String> may = new ArrayList<>(List.of("retry"));
+        step.filter(it -> rules.reassign(it).isGranted()).ifPresent(it -> may.add("reassign"));
+        step.filter(it -> rules.skip(it).isGranted()).ifPresent(it -> may.add("skip"));
+        return may;
     }
 
     /** Refusals of our own are keys of sentences, whatever else failed speaks for itself. */

@@ -3,9 +3,8 @@ package org.hito.admin.web;
 import java.util.List;
 import java.util.Locale;
 import org.hito.admin.Incidents;
-import org.hito.admin.RetryIncident;
-import org.hito.command.Commands;
 import org.hito.platform.database.DiskRoom;
+import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.external.ExternalTasks;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -22,13 +21,13 @@ class IncidentPages {
     private final Incidents incidents;
     private final DiskRoom room;
     private final ExternalTasks externalTasks;
-    private final Commands commands;
+    private final Assignees assignees;
 
-    IncidentPages(Incidents incidents, DiskRoom room, ExternalTasks externalTasks, Commands commands) {
+    IncidentPages(Incidents incidents, DiskRoom room, ExternalTasks externalTasks, Assignees assignees) {
         this.room = room;
         this.externalTasks = externalTasks;
         this.incidents = incidents;
-        this.commands = commands;
+        this.assignees = assignees;
     }
 
     @GetMapping
@@ -38,7 +37,9 @@ class IncidentPages {
         model.addAttribute("modelFailed", all.stream().anyMatch(it -> !it.retryable()));
         model.addAttribute("externalTasks", externalTasks.waiting(language));
         model.addAttribute("room", room);
-        model.addAttribute("mayRetry", all.stream().anyMatch(it -> commands.permits(RetryIncident.class, it.id())));
+        model.addAttribute("mayRetry", all.stream().anyMatch(it -> !it.may().isEmpty()));
+        model.addAttribute(
+                "assignees", all.stream().anyMatch(it -> it.may().contains("reassign")) ? assignees.people() : List.of());
         return "upkeep/incidents";
     }
 

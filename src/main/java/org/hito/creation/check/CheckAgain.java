@@ -50,13 +50,14 @@ public class CheckAgain {
         }
         List<Reason> after = checks.gaps(initiative, phase, round);
         String opened = after.stream()
-                .filter(it -> !before.contains(it))
+                // A correction removes no step. An earlier version of Hito stored such a point as missing.
+                .filter(it -> !before.contains(it) && !NotAssessed.is(it.key()))
                 .map(it -> it.in(messages, LocaleContextHolder.getLocale()))
                 .collect(Collectors.joining(" "));
         if (!opened.isEmpty()) {
             throw new StateMoved("problem.correction-opens-gaps", opened);
         }
-        if (!after.equals(before)) {
+        if (after.size() < before.size()) {
             throw new StateMoved("problem.correction-closes-gaps");
         }
     }

@@ -37,7 +37,9 @@ public class CheckMobilisation {
     public boolean execute(UUID initiative, int round, String processDefinitionId) {
         var kinds = ActorKindsPolicy.check(
                 register.of(initiative).stream().map(RegisteredActor::actor).toList());
-        List<Reason> missing = kinds.reasons().stream().map(Reason::of).toList();
+        List<Reason> missing = kinds.met() || entries.newest(initiative, "identify-actors").isPresent()
+                ? kinds.reasons().stream().map(Reason::of).toList()
+                : List.of(NotAssessed.of("MEMBER_KINDS"));
         PhaseCheck actorKinds =
                 new PhaseCheck(PhaseCheck.Kind.ACTOR_KINDS, kinds.met(), missing, missing, "actor-kinds", List.of());
         checks.keep(initiative, Phase.MOBILISATION, round, actorKinds, Map.of("missing", kinds.missing()));
@@ -46,8 +48,7 @@ public class CheckMobilisation {
                 .<JsonNode>map(FormEntry::data)
                 .orElse(null);
         if (assessment == null) {
-            // The table would read missing ratings as "none", and so tell the council something that nobody found.
-            List<Reason> unknown = List.of(Reason.of("creation.check.environment-not-assessed"));
+            List<Reason> unknown = List.of(NotAssessed.of("environment"));
             checks.keep(
                     initiative,
                     Phase.MOBILISATION,

@@ -1,6 +1,5 @@
 package org.hito.creation.check;
 
-import java.util.List;
 import java.util.UUID;
 import org.hito.council.rule.Reason;
 import org.hito.initiative.Phase;
@@ -17,9 +16,6 @@ import tools.jackson.databind.node.MissingNode;
 /** Looks at readiness and the four factors before milestone III is submitted. */
 @Component
 public class CheckReadiness {
-
-    private static final List<String> COUNTED_FORMS = List.of(
-            "assess-institutions", "secure-resources", "design-organisation", "define-governance", "plan-actions");
 
     private final ActorRegister register;
     private final FormEntries entries;
@@ -38,10 +34,9 @@ public class CheckReadiness {
     public boolean execute(UUID initiative, int round, String processDefinitionId) {
         var inputs = PhaseReadiness.inputs(register.of(initiative), form -> entered(initiative, form));
         var evaluation = decisions.evaluate(processDefinitionId, PhaseReadiness.DECISION, inputs);
-        PhaseCheck found = PhaseReadiness.check(evaluation);
-        boolean complete = found.met()
-                || COUNTED_FORMS.stream()
-                        .allMatch(it -> entries.newest(initiative, it).isPresent());
+        PhaseCheck found = PhaseReadiness.check(
+                evaluation, form -> entries.newest(initiative, form).isPresent());
+        boolean complete = found.gaps().stream().noneMatch(it -> NotAssessed.is(it.key()));
         PhaseCheck readiness = complete ? found : found.precededBy(Reason.of("creation.check.steps-not-entered"));
         checks.keep(initiative, Phase.STRUCTURING, round, readiness, inputs);
         return readiness.met();

@@ -6,11 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
+import org.hito.council.rule.Reason;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ActorKindsPolicy;
 import org.hito.organisation.register.KindGroup;
 import org.hito.organisation.register.RegisteredActor;
+import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import tools.jackson.databind.JsonNode;
 
@@ -18,6 +21,17 @@ import tools.jackson.databind.JsonNode;
 public final class PhaseReadiness {
 
     public static final String DECISION = "phase-readiness";
+
+    /** The form whose answers each point of the table counts. */
+    static final Map<String, String> FORMS = Map.of(
+            "COMMITMENT", "record-commitments",
+            "INSTITUTIONS", "assess-institutions",
+            "STRATEGY", "plan-actions",
+            "RESOURCES", "secure-resources",
+            "MEMBER_KINDS", "identify-actors",
+            "ORGANISATION", "design-organisation",
+            "GOVERNANCE", "define-governance",
+            "FUNDING", "secure-resources");
 
     private PhaseReadiness() {}
 
@@ -65,16 +79,25 @@ public final class PhaseReadiness {
         return inputs;
     }
 
-    static PhaseCheck check(Evaluation evaluation) {
+    /** @param done whether a form was submitted */
+    static PhaseCheck check(Evaluation evaluation, Predicate<String> done) {
         var reasons = evaluation.rows().stream()
-                .map(row -> EnvironmentViability.reason(evaluation, row))
+                .map(row -> reason(evaluation, row, done))
                 .toList();
         var gaps = evaluation.rows().stream()
                 .filter(row -> !row.is("met"))
-                .map(row -> EnvironmentViability.reason(evaluation, row))
+                .map(row -> reason(evaluation, row, done))
                 .toList();
         return new PhaseCheck(
                 PhaseCheck.Kind.READINESS, gaps.isEmpty(), reasons, gaps, evaluation.reference(), evaluation.rules());
+    }
+
+    private static Reason reason(Evaluation evaluation, Decisions.Row row, Predicate<String> done) {
+        String point = String.valueOf(row.outputs().get("point"));
+        String form = FORMS.get(point);
+        return row.is("met") || form == null || done.test(form)
+                ? EnvironmentViability.reason(evaluation, row)
+                : NotAssessed.of(point);
     }
 
     private static java.util.stream.Stream<JsonNode> rows(JsonNode list) {

@@ -26,6 +26,17 @@ public record DossierView(
         List<Consultation> opinions,
         List<WaivedStep> waivers) {
 
+    /** The id of a section on the page. The answers of a group's members follow one another and share a form. */
+    public String anchor(int section) {
+        String form = sections.get(section).form();
+        return section > 0 && sections.get(section - 1).form().equals(form) ? form + "-" + section : form;
+    }
+
+    /** Whether it is work in progress that contains the director's submission. */
+    public boolean hasSubmissionForm() {
+        return submitted == null && sections.stream().anyMatch(it -> it.form().equals("submit-milestone"));
+    }
+
     DossierView with(List<Section> others) {
         return new DossierView(phase, round, submitted, others, checks, remarks, opinions, waivers);
     }
@@ -64,7 +75,8 @@ public record DossierView(
         }
     }
 
-    public record Check(PhaseCheck.Kind kind, boolean met, List<String> reasons, String source) {}
+    /** @param notAssessed whether the check is not met because its step was not done */
+    public record Check(PhaseCheck.Kind kind, boolean met, boolean notAssessed, List<String> reasons, String source) {}
 
     /**
      * What the advisory council said.

@@ -1,10 +1,6 @@
 package org.hito.creation.dossier;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.hito.creation.phase.PhaseModels;
@@ -25,6 +21,8 @@ public class Dossiers {
      */
     public record Step(FormEntry entry, List<FormEntry> earlier) {}
 
+    private static final String FOUNDING = "founding";
+
     private final FormEntries entries;
 
     Dossiers(FormEntries entries) {
@@ -33,13 +31,10 @@ public class Dossiers {
 
     /** The steps of a phase in the order in which they were first done. */
     public List<Step> of(UUID initiative, Phase phase) {
-        Map<String, List<FormEntry>> versions = new LinkedHashMap<>();
-        entries.of(initiative).stream()
+        List<FormEntry> inPhase = entries.of(initiative).stream()
                 .filter(it -> phaseOf(it).filter(phase::equals).isPresent())
-                .sorted(Comparator.comparing(FormEntry::at))
-                .forEach(it -> versions.computeIfAbsent(it.form(), form -> new ArrayList<>())
-                        .add(it));
-        return versions.values().stream()
+                .toList();
+        return FormEntry.versions(inPhase).stream()
                 .map(all -> new Step(all.get(all.size() - 1), List.copyOf(all.subList(0, all.size() - 1))))
                 .toList();
     }
@@ -60,9 +55,12 @@ public class Dossiers {
         return entries.newest(initiative, form).flatMap(it -> phaseOf(it).map(phase -> new Found(phase, it)));
     }
 
-    /** Earlier releases stored no phase for the launch. It belongs to the phase that it opens. */
+    /**
+     * Earlier releases stored no phase for the launch. It belongs to the phase that it opens, and so do the steps that a chamber
+     * adds to the founding.
+     */
     private static Optional<Phase> phaseOf(FormEntry entry) {
-        return entry.partOf().equals(PhaseModels.LIFECYCLE)
+        return entry.partOf().equals(PhaseModels.LIFECYCLE) || (entry.partOf().equals(FOUNDING) && entry.isOwnStep())
                 ? Optional.of(Phase.IMPLEMENTATION)
                 : PhaseModels.phase(entry.partOf());
     }

@@ -18,6 +18,8 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
 import org.hito.platform.WorkingDays;
+import org.hito.workflow.task.DoneStep;
+import org.hito.workflow.task.StepAnswers;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -40,6 +42,7 @@ public class RequestOpinions {
     private final WorkingDays days;
     private final MessageSource messages;
     private final Clock clock;
+    private final StepAnswers answers;
 
     RequestOpinions(
             Initiatives initiatives,
@@ -50,7 +53,7 @@ public class RequestOpinions {
             AskAdvisers askAdvisers,
             WorkingDays days,
             MessageSource messages,
-            Clock clock) {
+            Clock clock, StepAnswers answers) {
         this.initiatives = initiatives;
         this.dossiers = dossiers;
         this.frozen = frozen;
@@ -60,6 +63,7 @@ public class RequestOpinions {
         this.days = days;
         this.messages = messages;
         this.clock = clock;
+        this.answers = answers;
     }
 
     /** @return the request, or empty where nobody can be asked */
@@ -99,6 +103,12 @@ public class RequestOpinions {
                                     word(it, "deliverable"),
                                     word(it, "owner"))));
         });
+        List<DoneStep> own = answers.own(
+                dossiers.of(initiative, phase).stream().map(Dossiers.Step::entry).toList());
+        if (!own.isEmpty()) {
+            lines.add(text("creation.advice.steps"));
+            own.forEach(it -> lines.addAll(it.lines()));
+        }
         return String.join("\n", lines);
     }
 

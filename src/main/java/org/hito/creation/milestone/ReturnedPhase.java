@@ -54,6 +54,7 @@ public class ReturnedPhase {
                 .map(Dossiers.Step::entry)
                 .filter(it -> it.process().equals(PhaseModels.process(phase)) && !NO_STEPS.contains(it.form()))
                 .map(it -> new FormOption(it.form(), titles.of(it)))
+                .distinct()
                 .toList();
     }
 

@@ -83,7 +83,7 @@ public class AskAboutYear {
         if (body == null) {
             return Optional.empty();
         }
-        YearView plan = read.of(year);
+        YearView plan = read.toSubmit(year);
         Draft draft = draft(year, Kind.PLAN, plan);
         Optional<UUID> request = askAdvisers.execute(new AdviceQuestion(
                 body,
@@ -102,7 +102,7 @@ public class AskAboutYear {
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID planItem(UUID id) {
         Year year = years.get(id);
-        YearView plan = read.of(year);
+        YearView plan = read.toSubmit(year);
         return item(year, draft(year, Kind.PLAN, plan), text.plan(plan));
     }
 
@@ -110,7 +110,7 @@ public class AskAboutYear {
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID reportItem(UUID id, String summary) {
         Year year = years.change(id, Year::beforeCouncil);
-        YearView report = read.of(year).reported(summary);
+        YearView report = read.toSubmit(year).reported(summary);
         return item(year, draft(year, Kind.REPORT, report), text.report(report));
     }
 

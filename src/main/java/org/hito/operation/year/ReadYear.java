@@ -10,8 +10,10 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.results.comparison.CompareFirms;
 import org.hito.results.comparison.ComparisonWords;
 import org.hito.results.design.EvaluationDesigns;
+import org.hito.workflow.task.DoneStep;
 import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.StepAnswers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
@@ -28,6 +30,7 @@ public class ReadYear {
     private final CommunityCalendar calendar;
     private final Clock clock;
     private final TeamAccess team;
+    private final StepAnswers answers;
 
     ReadYear(
             YearActions actions,
@@ -37,7 +40,7 @@ public class ReadYear {
             ComparisonWords words,
             CommunityCalendar calendar,
             Clock clock,
-            TeamAccess team) {
+            TeamAccess team, StepAnswers answers) {
         this.actions = actions;
         this.entries = entries;
         this.designs = designs;
@@ -46,6 +49,7 @@ public class ReadYear {
         this.calendar = calendar;
         this.clock = clock;
         this.team = team;
+        this.answers = answers;
     }
 
     public YearView of(Year year) {
@@ -63,7 +67,20 @@ public class ReadYear {
                 report == null ? null : report.path("summary").asString(),
                 designed(year),
                 evaluation == null ? null : compared(year),
-                end(year, told));
+                end(year, told),
+                ownSteps(year, told));
+    }
+
+    /** The year as it is put before a council. */
+    YearView toSubmit(Year year) {
+        return of(year).withSteps(answers.about(year.id().toString()));
+    }
+
+    /** Councils read these steps only once they are submitted. */
+    private List<DoneStep> ownSteps(Year year, List<FormEntry> entries) {
+        return entries.stream().anyMatch(FormEntry::isOwnStep) && team.readsConfidential(year.initiative())
+                ? answers.own(entries)
+                : List.of();
     }
 
     /** How each factor was rated in a year, in their order; none where nobody did. */

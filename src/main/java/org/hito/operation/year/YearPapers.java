@@ -103,6 +103,18 @@ class YearPapers implements FrozenPapers, ReadablePapers {
                 .optional();
     }
 
+    /** The papers of an initiative that contain this file. */
+    List<YearPaper> naming(UUID initiative, UUID document) {
+        return jdbc.sql(
+                        """
+                        SELECT p.* FROM operation_paper p JOIN operation_year y ON y.id = p.year
+                        WHERE y.initiative = ? AND strpos(p.content, ?) > 0
+                        """)
+                .params(initiative, "\"href\":\"/documents/" + document + "\"")
+                .query(ROW)
+                .list();
+    }
+
     void freeze(YearPaper paper) {
         jdbc.sql(
                         """

@@ -1,10 +1,12 @@
 package org.hito.operation.year;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.LocalDate;
 import java.util.List;
 import org.hito.operation.plan.WaitOrder;
 import org.hito.operation.plan.YearAction;
 import org.hito.results.design.DesignedPart;
+import org.hito.workflow.task.DoneStep;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param design what is evaluated of the initiative and of its cluster, or null where nobody said it
  * @param compared firms that took part beside the others, by indicator; null before the evaluation
  * @param end how the initiative ended with this year, or null
+ * @param steps present only if the chamber has added steps to the year
  */
 public record YearView(
         int year,
@@ -26,7 +29,8 @@ public record YearView(
         @Nullable String summary,
         @Nullable Designed design,
         @Nullable List<Compared> compared,
-        @Nullable End end) {
+        @Nullable End end,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<DoneStep> steps) {
 
     /**
      * A progress report.
@@ -94,6 +98,10 @@ public record YearView(
     }
 
     YearView reported(String told) {
-        return new YearView(year, goal, actions, quarters, factors, evaluation, told, design, compared, end);
+        return new YearView(year, goal, actions, quarters, factors, evaluation, told, design, compared, end, steps);
+    }
+
+    YearView withSteps(List<DoneStep> done) {
+        return new YearView(year, goal, actions, quarters, factors, evaluation, summary, design, compared, end, done);
     }
 }

@@ -40,7 +40,7 @@ public final class GateCriteria {
     }
 
     private static Assessment.Part part(String criterion, int weight, Map<String, String> answers) {
-        String rating = answers.getOrDefault(criterion, "NONE");
+        String rating = answers.getOrDefault(criterion, "NOT_ASSESSED");
         return new Assessment.Part(
                 criterion, weight, rating, Math.round(weight * WORTH.getOrDefault(rating, 0) / 100f));
     }

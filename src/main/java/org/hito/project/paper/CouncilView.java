@@ -63,7 +63,8 @@ final class CouncilView {
                 live.decisions().stream().map(it -> decision(it, sheets)).toList(),
                 live.decider(),
                 live.may(),
-                live.earlierGates());
+                live.earlierGates(),
+                submitted.steps());
     }
 
     private static BudgetPart part(BudgetPart live, List<BudgetPart> submitted) {

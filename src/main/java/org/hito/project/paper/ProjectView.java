@@ -25,6 +25,7 @@ import org.hito.project.register.ProjectStatus;
 import org.hito.project.register.ProjectSummary.Money;
 import org.hito.project.register.PromisedContribution;
 import org.hito.project.register.Stop;
+import org.hito.workflow.task.DoneStep;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param may what the reader may do now: {@code decide-gate}; null on a sheet
  * @param again whether a gate has sent it back to this stage
  * @param earlierGates present only if it passed gates before it was imported
+ * @param steps present only if the chamber has added steps to the project
  */
 public record ProjectView(
         UUID id,
@@ -89,7 +91,8 @@ public record ProjectView(
         List<Decision> decisions,
         @Nullable Decider decider,
         @Nullable List<String> may,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable EarlierGates earlierGates) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable EarlierGates earlierGates,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<DoneStep> steps) {
 
     /** Names of those who decide at its gates; on a sheet and once it has ended, of the director. */
     public List<String> deciders() {

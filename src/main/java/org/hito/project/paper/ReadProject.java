@@ -30,6 +30,8 @@ import org.hito.project.register.ProjectSummary;
 import org.hito.project.register.WorkingGroup;
 import org.hito.project.register.WorkingGroups;
 import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.FormEntry;
+import org.hito.workflow.task.StepAnswers;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -53,6 +55,7 @@ public class ReadProject {
     private final WhoDecides whoDecides;
     private final ProjectWords words;
     private final JsonMapper json;
+    private final StepAnswers answers;
 
     ReadProject(
             ProjectAccess access,
@@ -69,7 +72,7 @@ public class ReadProject {
             MakersOfProject makers,
             WhoDecides whoDecides,
             ProjectWords words,
-            JsonMapper json) {
+            JsonMapper json, StepAnswers answers) {
         this.access = access;
         this.list = list;
         this.groups = groups;
@@ -85,6 +88,7 @@ public class ReadProject {
         this.whoDecides = whoDecides;
         this.words = words;
         this.json = json;
+        this.answers = answers;
     }
 
     public ProjectView of(UUID id) {
@@ -112,6 +116,7 @@ public class ReadProject {
     private ProjectView view(
             Project project, ProjectView.@Nullable Decider decider, @Nullable List<String> may, boolean contributors) {
         ProjectSummary line = list.of(project.id());
+        List<FormEntry> submitted = entries.about(project.id().toString());
         Optional<Assessment> found = assessments.last(project.id());
         UUID director = initiatives.get(project.initiative()).director();
         List<GateDecision> decided = decisions.of(project.id());
@@ -155,9 +160,9 @@ public class ReadProject {
                 project.idea().targetPublic(),
                 project.idea().intervention(),
                 project.idea().bottleneck(),
-                told(project, "formulate-project", "objective"),
-                told(project, "screen-project", "findings"),
-                told(project, "report-results", "lessons"),
+                told(submitted, "formulate-project", "objective"),
+                told(submitted, "screen-project", "findings"),
+                told(submitted, "report-results", "lessons"),
                 found.map(it -> words.unmet(it)).orElse(List.of()),
                 found.map(Assessment::score).orElse(null),
                 found.map(words::criteria).orElse(List.of()),
@@ -176,7 +181,8 @@ public class ReadProject {
                         .toList(),
                 decider,
                 may,
-                project.earlier());
+                project.earlier(),
+                may == null ? answers.about(project.id().toString()) : answers.own(submitted));
     }
 
     private static Set<UUID> named(
@@ -228,8 +234,10 @@ public class ReadProject {
     }
 
     /** What was entered last in a field of a form of the project, or null. */
-    private @Nullable String told(Project project, String form, String field) {
-        return entries.newestAbout(project.id().toString(), form)
+    private static @Nullable String told(List<FormEntry> submitted, String form, String field) {
+        return submitted.stream()
+                .filter(it -> it.form().equals(form))
+                .reduce((earlier, later) -> later)
                 .map(it -> it.data().path(field).asString(""))
                 .filter(it -> !it.isBlank())
                 .orElse(null);

@@ -1,6 +1,9 @@
 package org.hito.workflow.engine;
 
+import java.util.Optional;
 import org.hito.form.FormSchema;
+import org.hito.form.FormSchemaRefused;
+import org.hito.platform.NotFound;
 
 /** Forms as they were deployed with a model: a running process keeps the form that its model was drawn with. */
 public interface DeployedForms {
@@ -20,6 +23,15 @@ public interface DeployedForms {
 
     /** The form in the deployment of a process definition. */
     DeployedForm of(String processDefinitionId, String formId);
+
+    /** Like {@link #of}, but empty if the deployment lacks the form, or if the form is unreadable. */
+    default Optional<DeployedForm> find(String processDefinitionId, String formId) {
+        try {
+            return Optional.of(of(processDefinitionId, formId));
+        } catch (NotFound | FormSchemaRefused unavailable) {
+            return Optional.empty();
+        }
+    }
 
     /** The form in a deployment. */
     DeployedForm in(String deployment, String formId);

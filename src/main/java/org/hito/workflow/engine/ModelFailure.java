@@ -11,6 +11,7 @@ import org.camunda.bpm.engine.OptimisticLockingException;
 import org.camunda.bpm.engine.SuspendedEntityInteractionException;
 import org.hito.platform.ProblemException;
 import org.hito.platform.StateMoved;
+import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.util.StringUtils;
 
@@ -33,11 +34,15 @@ public final class ModelFailure extends StateMoved {
         UNKNOWN_VARIABLE("Cannot resolve identifier '(\\w+)'"),
         CONDITION("Error while evaluating expression: ([$#]\\{[^}]*})"),
         TABLE("((?:DMN|FEEL/SCALA)-\\d+)"),
-        OTHER("(.+)");
+        OTHER("(.+)"),
+        /** The task's release lacks its form. */
+        MISSING_FORM(null),
+        /** Hito failed to prepare the task's form or its description. */
+        NOT_SHOWN(null);
 
-        private final String pattern;
+        private final @Nullable String pattern;
 
-        Cause(String pattern) {
+        Cause(@Nullable String pattern) {
             this.pattern = pattern;
         }
     }
@@ -46,9 +51,17 @@ public final class ModelFailure extends StateMoved {
     private final String modelPart;
 
     private ModelFailure(Cause kind, String modelPart) {
-        super("problem.model-failed");
+        super(kind.pattern == null ? "problem.task-unavailable" : "problem.model-failed");
         this.kind = kind;
         this.modelPart = StringUtils.truncate(modelPart, MAX_DETAIL);
+    }
+
+    public static ModelFailure missingForm(String form) {
+        return new ModelFailure(Cause.MISSING_FORM, form);
+    }
+
+    public static ModelFailure notShown(String form) {
+        return new ModelFailure(Cause.NOT_SHOWN, form);
     }
 
     /** Empty for a business rule's rejection, a concurrent change, or a failure of the database or the disk. */
@@ -61,6 +74,7 @@ public final class ModelFailure extends StateMoved {
         String message =
                 Objects.toString(failure.getMessage(), failure.getClass().getSimpleName());
         return Stream.of(Cause.values())
+                .filter(kind -> kind.pattern != null)
                 .flatMap(kind -> Pattern.compile(kind.pattern)
                         .matcher(message)
                         .results()

@@ -36,7 +36,10 @@ public class ModelIncidents {
 
     private static final String OPEN =
             """
-            CASE WHEN i.wait_state IS NULL
+            CASE WHEN i.source = i.wait_state
+              THEN EXISTS (SELECT 1 FROM inbox_task t
+                           WHERE t.id = i.wait_state AND t.state = 'OPEN' AND t.process_definition = i.definition)
+            WHEN i.wait_state IS NULL
               THEN NOT EXISTS (SELECT 1 FROM act_re_procdef o JOIN act_re_procdef n ON n.key_ = o.key_ AND n.version_ > o.version_
                                WHERE o.id_ = i.definition)
                    AND NOT EXISTS (SELECT 1 FROM act_hi_procinst WHERE proc_def_id_ = i.definition AND start_time_ > i.since)
@@ -79,7 +82,10 @@ public class ModelIncidents {
         }
     }
 
-    /** @param element equals {@code process} if the process could not start */
+    /**
+     * @param element equals {@code process} if the process could not start
+     * @param waitState the id of the task, external task or message subscription
+     */
     public record ModelIncident(
             UUID id,
             String process,
@@ -89,7 +95,8 @@ public class ModelIncidents {
             @Nullable String initiativeName,
             ModelFailure.Cause cause,
             String detail,
-            Instant since) {}
+            Instant since,
+            @Nullable String waitState) {}
 
     private final JdbcClient jdbc;
     private final Trail trail;
@@ -109,7 +116,8 @@ public class ModelIncidents {
     public List<ModelIncident> open() {
         return jdbc.sql(
                         """
-                        SELECT i.id, d.key_ AS process, i.definition, i.element, i.initiative, v.name AS initiative_name, i.cause, i.detail, i.since
+                        SELECT i.id, d.key_ AS process, i.definition, i.element, i.initiative, v.name AS initiative_name, i.cause, i.detail, i.since,
+                               i.wait_state
                         FROM engine_incident i JOIN act_re_procdef d ON d.id_ = i.definition LEFT JOIN initiative_view v ON v.id = i.initiative
                         WHERE %s ORDER BY i.since, i.id LIMIT ?
                         """
@@ -119,32 +127,54 @@ public class ModelIncidents {
                 .list();
     }
 
-    /** Stores the incident after the request's transaction has been rolled back. Further attempts at the same step add none. */
-    void report(Origin origin, ModelFailure failure) {
-        AfterRequest.then(() -> actor.as(
-                Actor.PROCESS,
-                () -> transaction.execute(status -> {
-                    jdbc.sql("DELETE FROM engine_incident i WHERE (%s) IS NOT TRUE".formatted(OPEN))
-                            .update();
-                    insert(origin, failure).ifPresent(trail::record);
-                    return true;
-                })));
+    /** Removes an incident. The next failure of its step is a new one. */
+    public void close(UUID id) {
+        jdbc.sql("DELETE FROM engine_incident WHERE id = ?").param(id).update();
     }
 
-    private Optional<TrailEntry> insert(Origin origin, ModelFailure failure) {
+    /** Stores, in the current transaction, that an open task cannot be shown. Such a task is its own source. */
+    public void reportTask(String task, ModelFailure failure) {
+        String query = """
+                SELECT t.id, t.element, t.process_definition, t.id, NULL, t.initiative, :cause, :detail,
+                       CAST(:since AS timestamptz)
+                FROM inbox_task t WHERE t.id = :task AND t.state = 'OPEN'
+                """;
+        actor.as(Actor.PROCESS, () -> transaction.execute(status -> store(query, Map.of("task", task), failure)));
+    }
+
+    /** Stores the incident after the request's transaction has been rolled back. Further attempts at the same step add none. */
+    void report(Origin origin, ModelFailure failure) {
+        String query = """
+                SELECT i.*, %s,
+                       (SELECT t.initiative FROM act_ru_execution e JOIN inbox_task t ON t.business_key = e.business_key_
+                        WHERE e.id_ = i.source LIMIT 1),
+                       :cause, :detail, CAST(:since AS timestamptz)
+                FROM (%s) i (source, element, definition, wait_state)
+                """
+                .formatted(MODELS_OF_TREE, origin.query());
+        AfterRequest.then(() ->
+                actor.as(Actor.PROCESS, () -> transaction.execute(status -> store(query, origin.parameters(), failure))));
+    }
+
+    /** Returns whether the incident is new. */
+    private boolean store(String query, Map<String, String> parameters, ModelFailure failure) {
+        jdbc.sql("DELETE FROM engine_incident i WHERE (%s) IS NOT TRUE".formatted(OPEN))
+                .update();
+        Optional<TrailEntry> entry = insert(query, parameters, failure);
+        entry.ifPresent(trail::record);
+        return entry.isPresent();
+    }
+
+    private Optional<TrailEntry> insert(String query, Map<String, String> parameters, ModelFailure failure) {
         return jdbc.sql(
                         """
                         INSERT INTO engine_incident (id, source, element, definition, wait_state, models, initiative, cause, detail, since)
-                        SELECT gen_random_uuid(), i.*, %s,
-                               (SELECT t.initiative FROM act_ru_execution e JOIN inbox_task t ON t.business_key = e.business_key_
-                                WHERE e.id_ = i.source LIMIT 1),
-                               :cause, :detail, :since
-                        FROM (%s) i (source, element, definition, wait_state)
+                        SELECT gen_random_uuid(), failed.* FROM (%s) failed
                         ON CONFLICT DO NOTHING
                         RETURNING element, initiative, (SELECT key_ || ':' || version_ FROM act_re_procdef WHERE id_ = definition) AS model
                         """
-                                .formatted(MODELS_OF_TREE, origin.query()))
-                .params(origin.parameters())
+                                .formatted(query))
+                .params(parameters)
                 .param("cause", failure.kind().name())
                 .param("detail", failure.modelPart())
                 .param("since", Timestamp.from(clock.instant()))

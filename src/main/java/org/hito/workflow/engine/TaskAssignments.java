@@ -2,8 +2,10 @@ package org.hito.workflow.engine;
 
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.impl.RepositoryServiceImpl;
 import org.camunda.bpm.engine.impl.core.model.PropertyMapKey;
@@ -41,6 +43,15 @@ public class TaskAssignments {
     public boolean hasFixedForm(String definition, String element) {
         TaskAssignment drawn = in(definition).get(element);
         return drawn != null && !drawn.hasDynamicForm();
+    }
+
+    /** The forms of the model's ordinary user tasks: those that have one fixed form and one holder at a time. */
+    public Set<String> singleTaskForms(String definition) {
+        ProcessDefinitionEntity model = (ProcessDefinitionEntity) repository.getDeployedProcessDefinition(definition);
+        return in(definition).entrySet().stream()
+                .filter(it -> !model.findActivity(it.getKey()).isMultiInstance())
+                .map(it -> it.getValue().form())
+                .collect(Collectors.toSet());
     }
 
     private Map<String, TaskAssignment> in(String definition) {

@@ -10,12 +10,13 @@ import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.hito.audit.Trail;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
+import org.hito.workflow.task.WaivedSteps;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** Reads and stores waivers. Callers check who may read them. */
 @Component
-public class StepWaivers {
+public class StepWaivers implements WaivedSteps {
 
     private final JdbcClient jdbc;
     private final Trail trail;
@@ -38,16 +39,37 @@ public class StepWaivers {
 
     private record OfInitiative(UUID id) {}
 
+    @Override
+    public List<Waived> about(String businessKey) {
+        return jdbc.sql("SELECT step, grounds, at FROM inbox_waiver WHERE business_key = ? ORDER BY at, element, id")
+                .param(businessKey)
+                .query(Rows.of(Waived.class))
+                .list();
+    }
+
     void add(UUID initiative, FlowNode step, String grounds) {
+        add(initiative, initiative.toString(), step, grounds);
+    }
+
+    void add(UUID initiative, String businessKey, FlowNode step, String grounds) {
+        add(initiative, businessKey, step.getId(), Objects.requireNonNullElse(step.getName(), step.getId()), grounds);
+    }
+
+    /** @param businessKey of the process, so that those who decide on its project, year or request read the waiver */
+    public void add(UUID initiative, String businessKey, String element, String name, String grounds) {
         StepWaiver it = new StepWaiver(
                 UUID.randomUUID(),
                 initiative,
-                step.getId(),
-                Objects.requireNonNullElse(step.getName(), step.getId()),
+                element,
+                name,
                 grounds,
                 clock.instant().truncatedTo(ChronoUnit.MICROS));
-        jdbc.sql("INSERT INTO inbox_waiver (id, initiative, element, step, grounds, at) VALUES (?, ?, ?, ?, ?, ?)")
-                .params(it.id(), initiative, it.element(), it.step(), grounds, Timestamp.from(it.at()))
+        jdbc.sql(
+                        """
+                        INSERT INTO inbox_waiver (id, initiative, element, step, grounds, at, business_key)
+                        VALUES (?, ?, ?, ?, ?, ?, ?)
+                        """)
+                .params(it.id(), initiative, it.element(), it.step(), grounds, Timestamp.from(it.at()), businessKey)
                 .update();
         trail.record(MigrationRecords.WAIVER.entry(MigrationRecords.WAIVED, it));
     }

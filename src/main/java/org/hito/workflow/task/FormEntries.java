@@ -150,9 +150,8 @@ public class FormEntries implements GivenAnswers {
     public void correct(FormEntry before, DeployedForm form, ObjectNode data, String grounds, UUID author, Instant at) {
         jdbc.sql(
                         """
-                        INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, grounds, part_of)
-                        SELECT ?, task, process, element, form, ?, ?, business_key, initiative, ?, ?, ?, ?, part_of
-                        FROM inbox_entry WHERE id = ?
+                        INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, grounds, part_of, per_member)
+                        SELECT ?, task, process, element, form, ?, ?, business_key, initiative, ?, ?, ?, ?, part_of, per_member FROM inbox_entry WHERE id = ?
                         """)
                 .params(
                         UUID.randomUUID(),
@@ -180,6 +179,7 @@ public class FormEntries implements GivenAnswers {
                 row.getObject("initiative", UUID.class),
                 (ObjectNode) json.readTree(row.getString("data")),
                 row.getObject("author", UUID.class),
-                row.getTimestamp("at").toInstant());
+                row.getTimestamp("at").toInstant(),
+                row.getBoolean("per_member"));
     }
 }

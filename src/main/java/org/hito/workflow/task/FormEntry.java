@@ -1,8 +1,12 @@
 package org.hito.workflow.task;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import org.hito.workflow.engine.ShippedModels;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -12,6 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
  *
  * @param partOf see {@link TaskScopes#partOf}
  * @param element kebab form of the element whose task it was
+ * @param perMember whether each member of a group answers this form
  * @param deployment where the schema of that version is found
  */
 public record FormEntry(
@@ -27,7 +32,32 @@ public record FormEntry(
         @Nullable UUID initiative,
         ObjectNode data,
         UUID author,
-        Instant at) {
+        Instant at,
+        boolean perMember) {
+
+    /**
+     * Groups entries into the versions of each step's answers, in the order in which the steps were first done. The answers of
+     * each member of a group are a step of their own.
+     *
+     * @param entries oldest first
+     */
+    public static List<List<FormEntry>> versions(List<FormEntry> entries) {
+        Map<String, Map<Object, List<FormEntry>>> byForm = new LinkedHashMap<>();
+        entries.forEach(it -> byForm.computeIfAbsent(it.form, form -> new LinkedHashMap<>())
+                .computeIfAbsent(it.perMember ? it.author : it.form, key -> new ArrayList<>())
+                .add(it));
+        return byForm.values().stream().flatMap(it -> it.values().stream()).toList();
+    }
+
+    /** The last of each step's {@link #versions}. */
+    public static List<FormEntry> latest(List<FormEntry> entries) {
+        return versions(entries).stream().map(it -> it.get(it.size() - 1)).toList();
+    }
+
+    /** Whether the chamber has added this step. */
+    public boolean isOwnStep() {
+        return !ShippedModels.hasForm(form);
+    }
 
     /** Every string in the answers, including the ids of attached documents. */
     public List<String> strings() {

@@ -51,6 +51,11 @@ public interface FormHandler<F> {
         return false;
     }
 
+    /** Whether the form is a decision, whose page shows the steps that the chamber has added before it. */
+    default boolean decides() {
+        return false;
+    }
+
     /** Whether its task is offered to whoever did the step before it; not where it undoes what that step decided. */
     default boolean offeredNext() {
         return true;

@@ -67,13 +67,15 @@ public class Reminders {
         String process = ((ExecutionEntity) execution).getProcessDefinition().getKey();
         String definition = execution.getProcessDefinitionId();
         String element = execution.getCurrentActivityId();
-        TaskScope scope = router.module(process).scope(process, execution.getProcessBusinessKey());
+        ExecutionEntity owner = TaskRouter.owner((ExecutionEntity) execution);
+        String ownerProcess = owner.getProcessDefinition().getKey();
+        TaskScope scope = router.module(ownerProcess).scope(ownerProcess, owner.getProcessBusinessKey());
         UUID initiative = scope.initiative();
         if (initiative == null || initiatives.status(initiative) == InitiativeStatus.ON_HOLD) {
             return;
         }
         ReminderTask reminder = ReminderTask.of((ServiceTask) execution.getBpmnModelElementInstance());
-        List<TaskRow> open = table.openOf(execution.getProcessBusinessKey(), null).stream()
+        List<TaskRow> open = table.openOf(owner.getProcessBusinessKey(), null).stream()
                 .filter(it ->
                         reminder.userTasks().isEmpty() || reminder.userTasks().contains(it.element()))
                 .toList();

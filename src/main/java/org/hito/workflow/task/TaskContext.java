@@ -1,120 +1,141 @@
 package org.hito.workflow.task;
 
 import java.time.Instant;
-import java.util.Collection;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
-import java.util.stream.Collectors;
 import org.hito.document.DocumentView;
-import org.hito.document.Documents;
 import org.hito.document.ReadGrant;
-import org.hito.form.FormDocument;
-import org.hito.form.FormSchema;
 import org.hito.form.FormValue;
-import org.hito.form.FormValues;
 import org.hito.platform.CurrentActor;
-import org.hito.workflow.engine.DeployedForms;
-import org.springframework.context.MessageSource;
-import org.springframework.context.i18n.LocaleContextHolder;
+import org.hito.platform.Sha256;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * What the holder of a step that the chamber has assigned may read while it is open: the answers and files of the same phase, year,
- * founding or project. The holder gets no other access to the initiative.
+ * The earlier answers and files that the holder of an open task may read. A step that the chamber has assigned shows the whole
+ * phase, year, founding, project or request, and gives no other access to the initiative. A decision, and a step that is done
+ * again, show the chamber's own steps.
  */
 @Component
 public class TaskContext implements ReadGrant {
 
-    /** @param values the answers with their labels */
-    public record EarlierStep(String form, String title, Instant at, List<FormValue> values, JsonNode data) {}
+    /**
+     * @param form empty for a waived step
+     * @param author null for a waived step
+     * @param values the answers with their labels
+     * @param recent whether it is a step of the chamber that led to this task, such as the review that sent it back
+     */
+    public record EarlierStep(
+            String form,
+            String title,
+            @Nullable String author,
+            Instant at,
+            List<FormValue> values,
+            JsonNode data,
+            boolean recent) {
+
+        /** Identifies the step in a list. Several members may have answered one form. */
+        public String cursor() {
+            return Sha256.hex(form + title + author + at);
+        }
+    }
 
     private final MyTasks myTasks;
     private final TaskTable table;
     private final FormEntries entries;
-    private final DeployedForms forms;
-    private final FormTextSource texts;
-    private final Documents documents;
+    private final StepAnswers answers;
+    private final TaskForms forms;
     private final CurrentActor actor;
-    private final MessageSource messages;
 
-    TaskContext(
-            MyTasks myTasks,
-            TaskTable table,
-            FormEntries entries,
-            DeployedForms forms,
-            FormTextSource texts,
-            Documents documents,
-            CurrentActor actor,
-            MessageSource messages) {
+    TaskContext(MyTasks myTasks, TaskTable table, FormEntries entries, StepAnswers answers, TaskForms forms, CurrentActor actor) {
         this.myTasks = myTasks;
         this.table = table;
         this.entries = entries;
+        this.answers = answers;
         this.forms = forms;
-        this.texts = texts;
-        this.documents = documents;
         this.actor = actor;
-        this.messages = messages;
     }
 
-    /** Empty for a standard task, whose holders read the record itself. */
+    /** Empty for other tasks, whose holders read the record itself. */
     public List<EarlierStep> of(String taskId) {
-        TaskRow task = myTasks.inHand(taskId).row();
-        UUID initiative = task.initiative();
-        if (initiative == null || !grantsAccess(task)) {
+        TaskInHand inHand = myTasks.inHand(taskId);
+        TaskRow task = inHand.row();
+        if (task.initiative() == null
+                || task.state() != TaskRow.State.OPEN
+                || !(grantsAccess(task) || inHand.entered() != null)) {
             return List.of();
         }
-        Collection<FormEntry> steps = steps(task);
-        Map<String, FormDocument> files = documents.views(initiative, strings(steps)).stream()
-                .map(it -> new FormDocument(
-                        it.id().toString(), it.name(), Math.max(1, it.size() / 1024) + " KB", "/documents/" + it.id()))
-                .collect(Collectors.toMap(FormDocument::id, it -> it));
-        return steps.stream().map(it -> view(it, files)).toList();
+        List<FormEntry> all = entries(task);
+        Instant since = since(task, all);
+        List<FormEntry> shown = readable(task, all).stream()
+                .filter(it -> grantsAccess(task) || isRecent(it, task, since))
+                .toList();
+        List<DoneStep> views = answers.of(shown);
+        List<EarlierStep> steps = new ArrayList<>();
+        for (int i = 0; i < shown.size(); i++) {
+            FormEntry entry = shown.get(i);
+            steps.add(step(entry.form(), views.get(i), entry.data(), isRecent(entry, task, since)));
+        }
+        if (decides(task)) {
+            answers.waived(task.businessKey())
+                    .forEach(it -> steps.add(step("", it, JsonNodeFactory.instance.objectNode(), true)));
+        }
+        return steps;
     }
 
-    private EarlierStep view(FormEntry entry, Map<String, FormDocument> files) {
-        Locale locale = LocaleContextHolder.getLocale();
-        DeployedForms.DeployedForm form = forms.in(entry.deployment(), entry.form());
-        FormSchema schema = form.schema().localised(texts.of(form, locale));
-        return new EarlierStep(
-                entry.form(),
-                schema.title(),
-                entry.at(),
-                FormValues.of(schema, entry.data(), id -> Optional.ofNullable(files.get(id)), messages, locale),
-                entry.data());
+    private static EarlierStep step(String form, DoneStep view, JsonNode data, boolean recent) {
+        return new EarlierStep(form, view.title(), view.author(), view.at(), view.values(), data, recent);
+    }
+
+    /** When the task's form was last submitted. For a first time, when the step before it was. */
+    private static Instant since(TaskRow task, List<FormEntry> all) {
+        return all.stream()
+                .filter(it -> it.form().equals(task.form()))
+                .map(FormEntry::at)
+                .max(Comparator.naturalOrder())
+                .orElse(all.isEmpty() ? task.created() : all.get(all.size() - 1).at());
+    }
+
+    private static boolean isRecent(FormEntry entry, TaskRow task, Instant since) {
+        return entry.isOwnStep() && !entry.form().equals(task.form()) && !entry.at().isBefore(since);
     }
 
     @Override
     public boolean mayRead(DocumentView document) {
         List<TaskRow> open = table.openIn(List.of(document.initiative())).stream()
-                .filter(TaskContext::grantsAccess)
+                .filter(this::grantsAccess)
                 .toList();
         Set<String> mine = myTasks.doable(open.stream().map(TaskRow::id).toList());
         return open.stream()
                 .filter(it -> mine.contains(it.id()))
                 .anyMatch(it -> actor.person().equals(document.uploadedBy())
-                        || strings(steps(it)).contains(document.id().toString()));
+                        || StepAnswers.strings(readable(it, entries(it)))
+                                .contains(document.id().toString()));
     }
 
-    private static boolean grantsAccess(TaskRow task) {
-        return task.routing() == TaskRow.Routing.CUSTOM && task.state() == TaskRow.State.OPEN;
+    private boolean grantsAccess(TaskRow task) {
+        return task.routing() != TaskRow.Routing.STANDARD || decides(task);
     }
 
-    /** The latest answers to each form. */
-    private Collection<FormEntry> steps(TaskRow task) {
-        Map<String, FormEntry> latest = new LinkedHashMap<>();
-        entries.about(task.businessKey()).stream()
+    private boolean decides(TaskRow task) {
+        return forms.handler(task.form()).filter(FormHandler::decides).isPresent();
+    }
+
+    private List<FormEntry> entries(TaskRow task) {
+        return entries.withoutBallots(task.businessKey()).stream()
                 .filter(it -> task.project() != null || it.partOf().equals(task.partOf()))
-                .forEach(it -> latest.put(it.form(), it));
-        return latest.values();
+                .toList();
     }
 
-    private static List<String> strings(Collection<FormEntry> steps) {
-        return steps.stream().flatMap(it -> it.strings().stream()).toList();
+    /** The members of a group answer independently, so none of them reads what the others wrote in the same form. */
+    private static List<FormEntry> readable(TaskRow task, List<FormEntry> all) {
+        return FormEntry.latest(all).stream()
+                .filter(it -> task.routing() != TaskRow.Routing.STANDARD || it.isOwnStep())
+                .filter(it -> !(it.perMember() && it.form().equals(task.form())))
+                .toList();
     }
 }

@@ -154,6 +154,7 @@ public class TaskForms {
     private final ReadOnlyAnswers readOnlyAnswers;
     private final JsonMapper json;
     private final Map<String, FormHandler<?>> handlers;
+    private final UnavailableTasks unavailable;
     private final Map<String, FormSchema> translated = new ConcurrentHashMap<>();
 
     TaskForms(
@@ -163,7 +164,7 @@ public class TaskForms {
             KnownAnswers knownAnswers,
             ReadOnlyAnswers readOnlyAnswers,
             JsonMapper json,
-            List<FormHandler<?>> handlers) {
+            List<FormHandler<?>> handlers, UnavailableTasks unavailable) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
@@ -171,6 +172,7 @@ public class TaskForms {
         this.readOnlyAnswers = readOnlyAnswers;
         this.json = json;
         this.handlers = handlers.stream().collect(Collectors.toMap(FormHandler::formId, Function.identity()));
+        this.unavailable = unavailable;
     }
 
     /** Whether all that followed from a form follows again from other answers. */
@@ -204,6 +206,10 @@ public class TaskForms {
     }
 
     private Handed hand(TaskInHand task, UnaryOperator<String> title) {
+        return unavailable.prepare(task.row(), () -> prepare(task, title));
+    }
+
+    private Handed prepare(TaskInHand task, UnaryOperator<String> title) {
         TaskRow row = task.row();
         DeployedForm form = forms.of(row.processDefinition(), row.form());
         Optional<FormHandler<?>> handler = handler(row.form());

@@ -3,7 +3,6 @@ package org.hito.workflow.task;
 import java.util.Locale;
 import java.util.Optional;
 import org.hito.workflow.engine.DeployedForms;
-import org.hito.workflow.engine.DeployedForms.DeployedForm;
 import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.TaskAssignments;
 import org.hito.workflow.region.TaskAssignment;
@@ -63,7 +62,8 @@ public class TaskNames {
     }
 
     private String title(TaskRow row, Locale locale) {
-        DeployedForm form = forms.of(row.processDefinition(), row.form());
-        return form.schema().localised(texts.of(form, locale)).title();
+        return forms.find(row.processDefinition(), row.form())
+                .map(form -> form.schema().localised(texts.of(form, locale)).title())
+                .orElse(row.form());
     }
 }

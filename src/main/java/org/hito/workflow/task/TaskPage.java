@@ -48,6 +48,7 @@ public class TaskPage {
         MINE,
         TAKEN,
         HELD,
+        UNAVAILABLE,
         DONE;
 
         public boolean workable() {
@@ -75,6 +76,7 @@ public class TaskPage {
     private final CurrentActor currentActor;
     private final TaskContext context;
     private final Team team;
+    private final UnavailableTasks unavailable;
 
     TaskPage(
             MyTasks myTasks,
@@ -84,7 +86,7 @@ public class TaskPage {
             People people,
             CurrentActor currentActor,
             TaskContext context,
-            Team team) {
+            Team team, UnavailableTasks unavailable) {
         this.myTasks = myTasks;
         this.models = models;
         this.processes = processes;
@@ -93,6 +95,7 @@ public class TaskPage {
         this.currentActor = currentActor;
         this.context = context;
         this.team = team;
+        this.unavailable = unavailable;
     }
 
     @Transactional(readOnly = true)
@@ -169,6 +172,9 @@ public class TaskPage {
     private State state(TaskRow row) {
         if (row.state() != TaskRow.State.OPEN) {
             return State.DONE;
+        }
+        if (unavailable.lacksForm(row)) {
+            return State.UNAVAILABLE;
         }
         if (row.held()) {
             return State.HELD;

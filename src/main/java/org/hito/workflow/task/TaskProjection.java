@@ -36,6 +36,7 @@ public class TaskProjection implements TaskWatcher {
     private final Trail trail;
     private final ApplicationEventPublisher events;
     private final Clock clock;
+    private final UnavailableTasks unavailable;
 
     TaskProjection(
             TaskTable table,
@@ -45,7 +46,7 @@ public class TaskProjection implements TaskWatcher {
             WorkingDays days,
             Trail trail,
             ApplicationEventPublisher events,
-            Clock clock) {
+            Clock clock, UnavailableTasks unavailable) {
         this.table = table;
         this.router = router;
         this.assignments = assignments;
@@ -54,6 +55,7 @@ public class TaskProjection implements TaskWatcher {
         this.trail = trail;
         this.events = events;
         this.clock = clock;
+        this.unavailable = unavailable;
     }
 
     @Override
@@ -67,14 +69,16 @@ public class TaskProjection implements TaskWatcher {
         task.initializeFormKey();
         ExecutionEntity execution = task.getExecution();
         String process = execution.getProcessDefinition().getKey();
-        String businessKey = execution.getProcessBusinessKey();
+        ExecutionEntity owner = TaskRouter.owner(execution);
+        String ownerProcess = owner.getProcessDefinition().getKey();
+        String businessKey = owner.getProcessBusinessKey();
         String element = task.getTaskDefinitionKey();
-        String form = task.getCamundaFormRef().getKey();
+        String form = form(task);
         UUID seat = seat(execution);
-        String partOf = router.module(process).partOf(process, businessKey);
-        TaskScope scope = router.module(process).scope(partOf, businessKey);
+        String partOf = router.module(ownerProcess).partOf(ownerProcess, businessKey);
+        TaskScope scope = router.module(partOf).scope(partOf, businessKey);
         TaskAssignment assignment = assignments.of(task.getProcessDefinitionId(), element, form);
-        Route route = router.route(process, businessKey, element, seat, assignment, scope);
+        Route route = router.route(partOf, businessKey, element, seat, assignment, scope);
         Integer term = term(process, assignment);
         Instant now = clock.instant();
         TaskRow row = new TaskRow(
@@ -99,12 +103,22 @@ public class TaskProjection implements TaskWatcher {
                 term,
                 partOf);
         table.insert(row, route.audience());
+        if (execution.getActivity().isMultiInstance()
+                && !assignment.hasDynamicForm()
+                && TaskAssignment.isExtensible(process)) {
+            table.markPerMember(row.id());
+        }
         trail.record(TaskRecords.entry(row, "task.created")
                 .reference(process + ":" + execution.getProcessDefinition().getVersion()));
         if (route.routing() == TaskRow.Routing.FALLBACK) {
             trail.record(TaskRecords.entry(row, TaskRecords.FELL_BACK));
         }
         announce(row, route.audience());
+        unavailable.check(row);
+    }
+
+    private static String form(Task task) {
+        return task.getCamundaFormRef() == null ? "" : task.getCamundaFormRef().getKey();
     }
 
     /**
@@ -124,10 +138,13 @@ public class TaskProjection implements TaskWatcher {
                 .singleResult();
         String process = before.process();
         String element = task.getTaskDefinitionKey();
-        String form = task.getCamundaFormRef().getKey();
-        TaskScope scope = router.module(process).scope(before.partOf(), before.businessKey());
+        String form = form(task);
+        TaskScope scope = router.scope(before);
         TaskAssignment assignment = assignments.of(task.getProcessDefinitionId(), element, form);
-        Route route = router.route(process, before.businessKey(), element, before.seat(), assignment, scope);
+        Route route = table.reassignedTo(before.id())
+                .flatMap(router::toPerson)
+                .orElseGet(() ->
+                        router.route(before.partOf(), before.businessKey(), element, before.seat(), assignment, scope));
         Integer term = term(process, assignment);
         Instant due = Objects.equals(term, before.workingDays()) ? before.due() : due(term, before.created(), scope);
         TaskRow row = new TaskRow(
@@ -155,6 +172,7 @@ public class TaskProjection implements TaskWatcher {
             table.update(row);
         }
         reassign(row, route.audience());
+        unavailable.check(row);
     }
 
     private void reassign(TaskRow row, List<String> audience) {
@@ -185,7 +203,7 @@ public class TaskProjection implements TaskWatcher {
         return term == null ? scope.due() : days.endOfWorkingDay(term, created);
     }
 
-    private void announce(TaskRow row, List<String> audience) {
+    void announce(TaskRow row, List<String> audience) {
         events.publishEvent(new TaskOpened(
                 row.id(), row.process(), row.processInstance(), row.element(), row.initiative(), row.seat(), audience));
     }

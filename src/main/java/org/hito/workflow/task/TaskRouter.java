@@ -6,10 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.hito.initiative.Initiatives;
@@ -55,6 +57,24 @@ class TaskRouter {
 
     TaskScopes module(String process) {
         return modules.getOrDefault(process, ownProcesses);
+    }
+
+    /** A chamber's own process that another one calls works on the caller's record, with its roles and its dossier. */
+    static ExecutionEntity owner(ExecutionEntity execution) {
+        ExecutionEntity caller = TaskAssignment.isOwn(execution.getProcessDefinition().getKey())
+                ? execution.getProcessInstance().getSuperExecution()
+                : null;
+        return caller == null ? execution : owner(caller);
+    }
+
+    TaskScope scope(TaskRow task) {
+        return module(task.partOf()).scope(task.partOf(), task.businessKey());
+    }
+
+    /** Empty if the person's account is closed. */
+    Optional<Route> toPerson(UUID person) {
+        List<String> keys = named(Stream.of(person)).toList();
+        return holders(keys).isEmpty() ? Optional.empty() : Optional.of(new Route(Routing.CUSTOM, keys));
     }
 
     Route route(

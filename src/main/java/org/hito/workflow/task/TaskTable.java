@@ -104,6 +104,28 @@ class TaskTable {
                 .list();
     }
 
+    /** One open task for each form of each process definition. */
+    List<TaskRow> oneOpenPerForm() {
+        return jdbc.sql("SELECT DISTINCT ON (process_definition, form) * FROM inbox_task WHERE state = 'OPEN'")
+                .query(ROW)
+                .list();
+    }
+
+    void markPerMember(String id) {
+        jdbc.sql("UPDATE inbox_task SET per_member = true WHERE id = ?").param(id).update();
+    }
+
+    void reassignTo(String id, UUID person) {
+        jdbc.sql("UPDATE inbox_task SET reassigned_to = ? WHERE id = ?").params(person, id).update();
+    }
+
+    Optional<UUID> reassignedTo(String id) {
+        return jdbc.sql("SELECT reassigned_to FROM inbox_task WHERE id = ? AND reassigned_to IS NOT NULL")
+                .param(id)
+                .query(UUID.class)
+                .optional();
+    }
+
     Optional<TaskRow> lockOpen(String id) {
         return jdbc.sql("SELECT * FROM inbox_task WHERE id = ? AND state = 'OPEN' FOR UPDATE")
                 .param(id)
@@ -120,7 +142,7 @@ class TaskTable {
                         FROM inbox_task t LEFT JOIN inbox_draft d ON d.task = t.id
                         LEFT JOIN LATERAL (
                           SELECT * FROM inbox_entry e WHERE e.initiative = t.initiative AND e.form = t.form AND t.seat IS NULL
-                            AND e.business_key = t.business_key AND e.process = t.process AND e.part_of IS NOT DISTINCT FROM t.part_of
+                            AND e.business_key = t.business_key AND e.process = t.process AND e.part_of IS NOT DISTINCT FROM t.part_of AND NOT e.per_member
                           ORDER BY e.at DESC, e.id LIMIT 1) e ON true
                         WHERE t.id = ?
                         """)
@@ -180,6 +202,18 @@ class TaskTable {
                 .param("seat", seat)
                 .query(ROW)
                 .list();
+    }
+
+    Set<String> runningPast(String element, Collection<String> businessKeys) {
+        return jdbc.sql(
+                        """
+                        SELECT t.business_key FROM inbox_task t JOIN engine_process p ON p.id = t.process_instance
+                        WHERE t.business_key = ANY (?) AND t.element = ? AND p.state IN ('ACTIVE', 'SUSPENDED')
+                        GROUP BY t.business_key HAVING bool_or(t.state = 'DONE') AND NOT bool_or(t.state = 'OPEN')
+                        """)
+                .params(businessKeys.toArray(String[]::new), element)
+                .query(String.class)
+                .set();
     }
 
     List<TaskRow> openIn(Collection<UUID> initiatives) {
@@ -252,8 +286,8 @@ class TaskTable {
                                   WHERE id = :id AND state = 'OPEN' AND NOT held AND (assignee IS NULL OR assignee = :person)
                                   RETURNING *
                                 ), kept AS (
-                                  INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, part_of)
-                                  SELECT :entry, id, process, element, form, :deployment, :version, business_key, initiative, :data, :person, :at, part_of
+                                  INSERT INTO inbox_entry (id, task, process, element, form, deployment, form_version, business_key, initiative, data, author, at, part_of, per_member)
+                                  SELECT :entry, id, process, element, form, :deployment, :version, business_key, initiative, :data, :person, :at, part_of, per_member
                                   FROM done
                                 ), undrafted AS (
                                   DELETE FROM inbox_draft USING done WHERE inbox_draft.task = done.id

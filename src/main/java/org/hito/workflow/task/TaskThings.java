@@ -15,6 +15,7 @@ import org.hito.initiative.Initiatives;
 import org.hito.workflow.task.MyTasks.Named;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.dao.DataAccessException;
 import org.springframework.stereotype.Component;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -63,18 +64,20 @@ public class TaskThings {
     private final Initiatives initiatives;
     private final SingletonSupplier<List<ProjectNames>> projects;
     private final SingletonSupplier<List<TaskSubjects>> subjects;
+    private final UnavailableTasks unavailable;
 
     TaskThings(
             TaskTable table,
             TaskNames names,
             Initiatives initiatives,
             ObjectProvider<ProjectNames> projects,
-            ObjectProvider<TaskSubjects> subjects) {
+            ObjectProvider<TaskSubjects> subjects, UnavailableTasks unavailable) {
         this.table = table;
         this.names = names;
         this.initiatives = initiatives;
         this.projects = SingletonSupplier.of(() -> projects.stream().toList());
         this.subjects = SingletonSupplier.of(() -> subjects.stream().toList());
+        this.unavailable = unavailable;
     }
 
     /** By the id of the task. */
@@ -167,10 +170,27 @@ public class TaskThings {
                     .filter(row -> teller.covers(row.process()))
                     .toList();
             if (!its.isEmpty()) {
-                all.putAll(teller.ofTasks(its));
+                all.putAll(subjects(teller, its));
             }
         });
         return all;
+    }
+
+    /** A task whose subject cannot be read is listed without one. */
+    private Map<String, String> subjects(TaskSubjects source, List<TaskRow> rows) {
+        try {
+            return source.ofTasks(rows);
+        } catch (DataAccessException databaseFailure) {
+            throw databaseFailure;
+        } catch (RuntimeException defect) {
+            Map<String, String> readable = new HashMap<>();
+            if (rows.size() == 1) {
+                unavailable.failed(rows.get(0), defect);
+            } else {
+                rows.forEach(it -> readable.putAll(subjects(source, List.of(it))));
+            }
+            return readable;
+        }
     }
 
     private static @Nullable Named named(@Nullable UUID id, Map<UUID, String> names) {

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.web.Moments;
+import org.hito.workflow.engine.ShippedModels;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.MessageSource;
@@ -73,7 +74,8 @@ public class WhatFollows {
     /** @param done task that the acting person has just completed */
     public Following after(String done) {
         TaskRow row = myTasks.inHand(done).row();
-        Optional<String> next = table.openOf(row.businessKey(), null).stream()
+        List<TaskRow> open = table.openOf(row.businessKey(), null);
+        Optional<String> next = open.stream()
                 .filter(this::offered)
                 .map(TaskRow::id)
                 .findFirst();
@@ -83,7 +85,12 @@ public class WhatFollows {
         Instant since = row.doneAt();
         // Whoever answers for a seat does not see the work that their answer sets off.
         List<TaskRow> opened = since == null || row.seat() != null ? List.of() : table.openedAfter(row, since);
-        return new Following(null, opened.isEmpty() ? say("inbox.completed") : now(opened.get(0)));
+        Optional<TaskRow> ahead = opened.stream()
+                .findFirst()
+                .or(() -> open.stream()
+                        .filter(it -> !ShippedModels.hasForm(it.form()))
+                        .findFirst());
+        return new Following(null, ahead.map(this::now).orElseGet(() -> say("inbox.completed")));
     }
 
     private boolean offered(TaskRow row) {

@@ -6,6 +6,7 @@ import org.hito.creation.dossier.DossierView;
 import org.hito.creation.dossier.FirmsOutside;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.VisibleDossiers;
+import org.hito.creation.phase.VoteWait;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Phase;
@@ -26,12 +27,14 @@ class DossierPages {
     private final FirmsOutside outside;
     private final InitiativeFrames frames;
     private final DossierDownload download;
+    private final VoteWait voteWait;
 
-    DossierPages(VisibleDossiers dossiers, FirmsOutside outside, InitiativeFrames frames, DossierDownload download) {
+    DossierPages(VisibleDossiers dossiers, FirmsOutside outside, InitiativeFrames frames, DossierDownload download, VoteWait voteWait) {
         this.dossiers = dossiers;
         this.outside = outside;
         this.frames = frames;
         this.download = download;
+        this.voteWait = voteWait;
     }
 
     @GetMapping("/initiatives/{id}/dossier")
@@ -81,7 +84,13 @@ class DossierPages {
         model.addAttribute(
                 "elsewhere",
                 shown.filter(it -> initiative.milestone(it).broughtIn()).isPresent());
-        model.addAttribute("seesWork", dossiers.seesWork(initiative));
+        boolean seesWork = dossiers.seesWork(initiative);
+        model.addAttribute("seesWork", seesWork);
+        model.addAttribute(
+                "voteWait",
+                shown.filter(it -> seesWork && dossier != null && dossier.hasSubmissionForm())
+                        .flatMap(it -> voteWait.afterSubmission(initiative.id(), it))
+                        .orElse(null));
         model.addAttribute(
                 "submissions",
                 submitted.stream()

@@ -9,6 +9,7 @@ import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Phase;
 import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.FormPrefill;
+import org.hito.workflow.task.RepeatableSteps;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
@@ -22,11 +23,13 @@ class AnswerRemarksHandler implements FormHandler<AnswerRemarksForm> {
     private final AnswerRemarks answerRemarks;
     private final ReturnedPhase returned;
     private final JsonMapper json;
+    private final RepeatableSteps repeatable;
 
-    AnswerRemarksHandler(AnswerRemarks answerRemarks, ReturnedPhase returned, JsonMapper json) {
+    AnswerRemarksHandler(AnswerRemarks answerRemarks, ReturnedPhase returned, JsonMapper json, RepeatableSteps repeatable) {
         this.answerRemarks = answerRemarks;
         this.returned = returned;
         this.json = json;
+        this.repeatable = repeatable;
     }
 
     @Override
@@ -38,7 +41,7 @@ class AnswerRemarksHandler implements FormHandler<AnswerRemarksForm> {
                 .put("number", it.number())
                 .put("from", it.institution())
                 .put("remark", it.remark()));
-        return new FormPrefill(data, Map.of("reopenSteps", returned.steps(task.initiativeId(), phase)));
+        return new FormPrefill(data, Map.of("reopenSteps", repeatable.among(returned.steps(task.initiativeId(), phase), task)));
     }
 
     @Override

@@ -8,6 +8,7 @@ import org.hito.creation.dossier.Dossiers;
 import org.hito.creation.phase.FormTitles;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.Remarks;
+import org.hito.creation.phase.VoteWait;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.MilestoneStatus;
 import org.hito.initiative.Phase;
@@ -26,13 +27,15 @@ class PhaseAside implements TaskAside {
     private final Dossiers dossiers;
     private final FormTitles titles;
     private final MessageSource messages;
+    private final VoteWait voteWait;
 
-    PhaseAside(Initiatives initiatives, Remarks remarks, Dossiers dossiers, FormTitles titles, MessageSource messages) {
+    PhaseAside(Initiatives initiatives, Remarks remarks, Dossiers dossiers, FormTitles titles, MessageSource messages, VoteWait voteWait) {
         this.initiatives = initiatives;
         this.remarks = remarks;
         this.dossiers = dossiers;
         this.titles = titles;
         this.messages = messages;
+        this.voteWait = voteWait;
     }
 
     @Override
@@ -58,6 +61,15 @@ class PhaseAside implements TaskAside {
                 .map(it -> text("creation.recalled.instructions"));
     }
 
+    @Override
+    public List<String> warnings(TaskFacts task) {
+        return PhaseModels.phase(task.process())
+                .filter(it -> task.form().equals("submit-milestone"))
+                .flatMap(it -> voteWait.beforeSubmission(task.initiativeId(), it))
+                .stream()
+                .toList();
+    }
+
     private List<Line> remarks(UUID initiative, Phase phase, int round) {
         return remarks.on(initiative, phase, round).stream()
                 .map(it -> new Line(it.remark(), it.institution(), null))
@@ -69,6 +81,7 @@ class PhaseAside implements TaskAside {
         return dossiers.of(initiative, phase).stream()
                 .map(Dossiers.Step::entry)
                 .map(it -> new Line(titles.of(it), null, path + it.form()))
+                .distinct()
                 .toList();
     }
 

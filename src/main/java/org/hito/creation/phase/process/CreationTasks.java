@@ -3,6 +3,7 @@ package org.hito.creation.phase.process;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.creation.phase.PlannedDates;
+import org.hito.creation.phase.VoteWait;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.Phase;
@@ -36,11 +38,13 @@ class CreationTasks implements TaskScopes, TaskSubjects {
     private final PlannedDates dates;
     private final MessageSource texts;
     private final Initiatives initiatives;
+    private final VoteWait voteWait;
 
-    CreationTasks(PlannedDates dates, MessageSource texts, Initiatives initiatives) {
+    CreationTasks(PlannedDates dates, MessageSource texts, Initiatives initiatives, VoteWait voteWait) {
         this.dates = dates;
         this.texts = texts;
         this.initiatives = initiatives;
+        this.voteWait = voteWait;
     }
 
     @Override
@@ -50,9 +54,11 @@ class CreationTasks implements TaskScopes, TaskSubjects {
 
     @Override
     public Map<String, String> ofTasks(Collection<TaskRow> tasks) {
-        return tasks.stream()
+        Map<String, String> subjects = new HashMap<>(voteWait.notes(tasks));
+        tasks.stream()
                 .filter(it -> IN_EVERY_PHASE.contains(it.element()))
-                .collect(Collectors.toMap(TaskRow::id, it -> milestone(PhaseModels.of(it.process()))));
+                .forEach(it -> subjects.putIfAbsent(it.id(), milestone(PhaseModels.of(it.process()))));
+        return subjects;
     }
 
     private String milestone(Phase phase) {

@@ -20,6 +20,11 @@ abstract class GateHandler<F extends GateForm> implements FormHandler<F> {
         this.desk = desk;
     }
 
+    @Override
+    public boolean decides() {
+        return true;
+    }
+
     /** Every decision is a fresh one. */
     @Override
     public boolean beginsWithLastEntry() {

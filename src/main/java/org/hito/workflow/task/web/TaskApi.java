@@ -104,7 +104,7 @@ class TaskApi {
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        return PageOf.of(context.of(id), after, PageLimit.of(limit), TaskContext.EarlierStep::form);
+        return PageOf.of(context.of(id), after, PageLimit.of(limit), TaskContext.EarlierStep::cursor);
     }
 
     @PostMapping("/api/tasks/{id}/claim")

@@ -1,0 +1,71 @@
+package org.hito.admin;
+
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Trail;
+import org.hito.audit.TrailEntry;
+import org.hito.platform.NotFound;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.engine.StuckJobs;
+import org.hito.workflow.incident.BlockedStep;
+import org.hito.workflow.incident.BlockedSteps;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Runs an administrator's answer to an incident, and writes it to the audit log with its reasons. */
+@Component
+class IncidentRepairs {
+
+    static final String RETRIED = "upkeep.retried";
+    static final String REASSIGNED = "upkeep.step-reassigned";
+    static final String SKIPPED = "upkeep.step-skipped";
+
+    private final BlockedSteps steps;
+    private final StuckJobs jobs;
+    private final Trail trail;
+
+    IncidentRepairs(BlockedSteps steps, StuckJobs jobs, Trail trail) {
+        this.steps = steps;
+        this.jobs = jobs;
+        this.trail = trail;
+    }
+
+    /** Released clients retry jobs and external tasks without reasons. */
+    boolean needsReasons(String id) {
+        return steps.find(id).filter(it -> !(it instanceof BlockedStep.External)).isPresent();
+    }
+
+    void retry(String id, @Nullable String grounds) {
+        steps.find(id).ifPresentOrElse(steps::retry, () -> jobs.retry(id));
+        TrailEntry entry = TrailEntry.of(AuditStream.SYSTEM, RETRIED).with("job", id);
+        trail.record(grounds == null ? entry : entry.with("grounds", grounds));
+    }
+
+    void reassign(String id, UUID person, String grounds) {
+        BlockedStep step = step(id);
+        steps.reassign(step, person);
+        trail.record(entry(REASSIGNED, step, grounds).with("person", person.toString()));
+    }
+
+    void skip(String id, String grounds) {
+        BlockedStep step = step(id);
+        trail.record(entry(SKIPPED, step, grounds));
+        steps.skip(step, grounds);
+    }
+
+    private BlockedStep step(String id) {
+        return steps.find(id)
+                .orElseThrow(() -> jobs.all().stream().anyMatch(it -> it.id().equals(id))
+                        ? new StateMoved("problem.incident.retry-only")
+                        : new NotFound("problem.job-not-found"));
+    }
+
+    private TrailEntry entry(String event, BlockedStep step, String grounds) {
+        return TrailEntry.of(AuditStream.SYSTEM, event)
+                .with("element", step.element())
+                .with("name", steps.name(step))
+                .with("initiative", Objects.toString(step.initiative(), null))
+                .with("grounds", grounds);
+    }
+}

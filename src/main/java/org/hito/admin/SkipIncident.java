@@ -1,0 +1,43 @@
+package org.hito.admin;
+
+import org.hito.command.CommandRoute;
+import org.hito.command.InputCheck;
+import org.hito.command.None;
+import org.hito.command.SentGrounds;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.Permission;
+import org.springframework.http.HttpStatus;
+
+/** An administrator skips a step with an incident. The council sees it as a waiver. */
+@CommandRoute(
+        name = "skip-incident",
+        summary = "Skip a step with an incident, with reasons",
+        page = "/incidents/{id}/skip",
+        operation = "incident_skip",
+        status = HttpStatus.NO_CONTENT,
+        errors = CommandRoute.Errors.ALL,
+        notice = "upkeep.incidents.skipped")
+public class SkipIncident implements IncidentCommand<SentGrounds> {
+
+    private final IncidentRepairs repairs;
+    private final People people;
+
+    SkipIncident(IncidentRepairs repairs, People people) {
+        this.repairs = repairs;
+        this.people = people;
+    }
+
+    @Override
+    public Permission permission(String incident) {
+        return people.permission(Role.ADMINISTRATOR);
+    }
+
+    @Override
+    public None execute(String incident, SentGrounds input, InputCheck check) {
+        String grounds = check.grounds(input.grounds());
+        check.validate();
+        repairs.skip(incident, grounds);
+        return None.NONE;
+    }
+}

@@ -1,0 +1,19 @@
+package org.hito.creation.check;
+
+import org.hito.council.rule.Reason;
+
+/** The finding for a point whose step was not done. A table would read the missing answers as "no". */
+public final class NotAssessed {
+
+    private static final String SUFFIX = "-not-assessed";
+
+    private NotAssessed() {}
+
+    static Reason of(String point) {
+        return Reason.of("creation.check." + point + SUFFIX);
+    }
+
+    public static boolean is(String reasonKey) {
+        return reasonKey.endsWith(SUFFIX);
+    }
+}

@@ -1,0 +1,34 @@
+package org.hito.operation.year;
+
+import java.util.List;
+import org.hito.council.round.RoundAccess;
+import org.hito.document.DocumentView;
+import org.hito.document.ReadGrant;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Initiatives;
+import org.springframework.stereotype.Component;
+
+/** Councils read the files of the steps in a plan or report that was put before them, unless they are recused. */
+@Component
+class FilesOfYears implements ReadGrant {
+
+    private final YearPapers papers;
+    private final Initiatives initiatives;
+    private final InitiativeAccess access;
+    private final RoundAccess rounds;
+
+    FilesOfYears(YearPapers papers, Initiatives initiatives, InitiativeAccess access, RoundAccess rounds) {
+        this.papers = papers;
+        this.initiatives = initiatives;
+        this.access = access;
+        this.rounds = rounds;
+    }
+
+    @Override
+    public boolean mayRead(DocumentView document) {
+        List<YearPaper> naming = papers.naming(document.initiative(), document.id());
+        return !naming.isEmpty()
+                && access.sight(initiatives.get(document.initiative())).submittedOnly()
+                && naming.stream().map(YearPaper::item).anyMatch(item -> item == null || rounds.papersOpen(item));
+    }
+}

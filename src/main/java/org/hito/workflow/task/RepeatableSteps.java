@@ -1,0 +1,33 @@
+package org.hito.workflow.task;
+
+import java.util.List;
+import java.util.Set;
+import org.hito.form.FormOption;
+import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.engine.TaskAssignments;
+import org.springframework.stereotype.Component;
+
+/** Which steps a running process can open again. An earlier round may have followed another release. */
+@Component
+public class RepeatableSteps {
+
+    private final TaskTable table;
+    private final TaskAssignments assignments;
+    private final DeployedForms forms;
+
+    RepeatableSteps(TaskTable table, TaskAssignments assignments, DeployedForms forms) {
+        this.table = table;
+        this.assignments = assignments;
+        this.forms = forms;
+    }
+
+    /** Keeps the steps that the task's own model draws as a single task, with a form that its release has. */
+    public List<FormOption> among(List<FormOption> steps, TaskFacts task) {
+        String definition = table.find(task.id()).orElseThrow().row().processDefinition();
+        Set<String> drawn = assignments.singleTaskForms(definition);
+        return steps.stream()
+                .filter(it -> drawn.contains(it.value()))
+                .filter(it -> forms.find(definition, it.value()).isPresent())
+                .toList();
+    }
+}

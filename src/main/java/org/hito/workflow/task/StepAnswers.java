@@ -1,0 +1,93 @@
+package org.hito.workflow.task;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.document.Documents;
+import org.hito.form.FormDocument;
+import org.hito.form.FormSchema;
+import org.hito.form.FormValue;
+import org.hito.form.FormValues;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.workflow.engine.DeployedForms;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Submitted forms with their labels, authors and files, in the current language. Callers check who may read them. */
+@Component
+public class StepAnswers {
+
+    private final FormEntries entries;
+    private final WaivedSteps waived;
+    private final DeployedForms forms;
+    private final FormTextSource texts;
+    private final Documents documents;
+    private final People people;
+    private final MessageSource messages;
+
+    StepAnswers(FormEntries entries, WaivedSteps waived, DeployedForms forms, FormTextSource texts, Documents documents, People people, MessageSource messages) {
+        this.entries = entries;
+        this.waived = waived;
+        this.forms = forms;
+        this.texts = texts;
+        this.documents = documents;
+        this.people = people;
+        this.messages = messages;
+    }
+
+    /** What those who decide on a record read: the chamber's own steps, and then the waived ones. */
+    public List<DoneStep> about(String businessKey) {
+        return Stream.concat(own(entries.withoutBallots(businessKey)).stream(), waived(businessKey).stream())
+                .toList();
+    }
+
+    /** The latest answers to the chamber's own steps among these entries. */
+    public List<DoneStep> own(List<FormEntry> all) {
+        return of(FormEntry.latest(all).stream().filter(FormEntry::isOwnStep).toList());
+    }
+
+    List<DoneStep> waived(String businessKey) {
+        String label = messages.getMessage("steps.waived", null, LocaleContextHolder.getLocale());
+        return waived.about(businessKey).stream()
+                .map(it -> new DoneStep(
+                        it.step(), null, it.at(), List.of(FormValue.of("grounds", label, it.grounds()))))
+                .toList();
+    }
+
+    /** One step for each entry. All entries belong to one initiative. */
+    List<DoneStep> of(List<FormEntry> steps) {
+        UUID initiative = steps.isEmpty() ? null : steps.get(0).initiative();
+        if (initiative == null) {
+            return List.of();
+        }
+        Map<String, FormDocument> files = documents.views(initiative, strings(steps)).stream()
+                .map(it -> new FormDocument(
+                        it.id().toString(), it.name(), Math.max(1, it.size() / 1024) + " KB", "/documents/" + it.id()))
+                .collect(Collectors.toMap(FormDocument::id, it -> it));
+        Map<UUID, PersonView> authors =
+                people.all(steps.stream().map(FormEntry::author).collect(Collectors.toSet()));
+        return steps.stream().map(it -> view(it, authors.get(it.author()), files)).toList();
+    }
+
+    private DoneStep view(FormEntry entry, @Nullable PersonView author, Map<String, FormDocument> files) {
+        Locale locale = LocaleContextHolder.getLocale();
+        DeployedForms.DeployedForm form = forms.in(entry.deployment(), entry.form());
+        FormSchema schema = form.schema().localised(texts.of(form, locale));
+        return new DoneStep(
+                schema.title(),
+                author == null ? null : author.displayName(),
+                entry.at(),
+                FormValues.of(schema, entry.data(), id -> Optional.ofNullable(files.get(id)), messages, locale));
+    }
+
+    static List<String> strings(List<FormEntry> steps) {
+        return steps.stream().flatMap(it -> it.strings().stream()).toList();
+    }
+}

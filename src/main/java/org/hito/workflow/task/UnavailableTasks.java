@@ -1,0 +1,80 @@
+package org.hito.workflow.task;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.hito.platform.AfterRequest;
+import org.hito.platform.PastMoment;
+import org.hito.platform.ProblemException;
+import org.hito.platform.scheduling.OnTheHour;
+import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.engine.ModelFailure;
+import org.hito.workflow.engine.ModelIncidents;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.dao.DataAccessException;
+import org.springframework.stereotype.Component;
+import org.springframework.web.context.request.RequestContextHolder;
+
+/** Turns an open task that cannot be shown into an incident, so that it blocks nothing but itself. */
+@Component
+class UnavailableTasks {
+
+    private static final Logger LOG = LoggerFactory.getLogger(UnavailableTasks.class);
+
+    private final TaskTable table;
+    private final DeployedForms forms;
+    private final ModelIncidents incidents;
+
+    UnavailableTasks(TaskTable table, DeployedForms forms, ModelIncidents incidents) {
+        this.table = table;
+        this.forms = forms;
+        this.incidents = incidents;
+    }
+
+    boolean lacksForm(TaskRow task) {
+        return forms.find(task.processDefinition(), task.form()).isEmpty();
+    }
+
+    /** Reports a missing form in the current transaction. */
+    void check(TaskRow task) {
+        if (lacksForm(task)) {
+            incidents.reportTask(task.id(), ModelFailure.missingForm(task.form()));
+        }
+    }
+
+    /** Covers the tasks that an earlier version of Hito has opened. */
+    @OnTheHour
+    void checkAll() {
+        table.oneOpenPerForm().stream()
+                .filter(this::lacksForm)
+                .flatMap(it -> table.openAt(it.process(), List.of(it.element())).stream())
+                .forEach(this::check);
+    }
+
+    /** Prepares a task's form. Business errors and database failures pass through unchanged. */
+    <T> T prepare(TaskRow task, Supplier<T> form) {
+        if (lacksForm(task)) {
+            throw report(task, ModelFailure.missingForm(task.form()));
+        }
+        try {
+            return form.get();
+        } catch (ProblemException | DataAccessException other) {
+            throw other;
+        } catch (RuntimeException defect) {
+            throw failed(task, defect);
+        }
+    }
+
+    ModelFailure failed(TaskRow task, RuntimeException defect) {
+        LOG.error("Task {} cannot be shown; see /incidents", task.id(), defect);
+        return report(task, ModelFailure.notShown(task.form()));
+    }
+
+    /** The reading transaction cannot store the incident, so this is done after the request. */
+    private ModelFailure report(TaskRow task, ModelFailure failure) {
+        if (RequestContextHolder.getRequestAttributes() != null && PastMoment.read() == null) {
+            AfterRequest.then(() -> incidents.reportTask(task.id(), failure));
+        }
+        return failure;
+    }
+}
