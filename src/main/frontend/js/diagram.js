@@ -1,4 +1,5 @@
 import NavigatedViewer from "bpmn-js/lib/NavigatedViewer";
+import { loadFont, textRenderer } from "./diagram-font.js";
 import { write } from "./diagram-notes.js";
 
 const COLOURS = { defaultFillColor: "var(--surface)", defaultStrokeColor: "var(--ink-2)", defaultLabelColor: "var(--ink)" };
@@ -24,7 +25,8 @@ async function show(place) {
     if (!answer.ok) {
       throw new Error(String(answer.status));
     }
-    const viewer = new NavigatedViewer({ container, bpmnRenderer: COLOURS, textRenderer: await ownFont(container) });
+    const viewer = new NavigatedViewer({ container, bpmnRenderer: COLOURS, textRenderer: textRenderer(container) });
+    await loadFont(container);
     await viewer.importXML(await answer.text());
     wait.remove();
     mark(viewer, place);
@@ -35,13 +37,6 @@ async function show(place) {
   } catch {
     wait.textContent = place.dataset.failed;
   }
-}
-
-/** Lines are broken by the width of the font that they are written in, or a word that would fit falls apart. */
-async function ownFont(container) {
-  const { fontFamily } = getComputedStyle(container);
-  await document.fonts.load(`12px ${fontFamily}`).catch(() => []);
-  return { defaultStyle: { fontFamily } };
 }
 
 function mark(viewer, place) {
@@ -111,7 +106,7 @@ function fit(viewer, place) {
     return;
   }
   const scale = 0.96 * Math.min(1, outer.width / inner.width, outer.height / inner.height);
-  const noted = [...place.querySelectorAll("[data-note]:not(.is-passed)")].map((note) => note.dataset.note);
+  const noted = [...place.querySelectorAll("[data-note]:not(.is-passed, .is-path)")].map((note) => note.dataset.note);
   const last = ids(place.dataset.finished).slice(-1);
   const [active] = [...ids(place.dataset.active), ...noted, ...last].map((id) => viewer.get("elementRegistry").get(id)).filter((shape) => shape?.width);
   if (scale < 0.45 && active && outer.width < 720) {

@@ -1,14 +1,20 @@
 import Modeler from "bpmn-js/lib/Modeler";
 import camunda from "camunda-bpmn-moddle/resources/camunda.json";
+import { loadFont, textRenderer } from "../diagram-font.js";
 import { canvas as container, markChanged, page, start, translate } from "./page.js";
 import { bindPanel } from "./panel.js";
 import { processProperties } from "./process-properties.js";
 import { limitTools } from "./process-tools.js";
 
 const PALETTE_WIDTH = 130;
-const READABLE_SCALE = 0.7;
+const READABLE_SCALE = 0.95;
 
-const modeler = new Modeler({ container, moddleExtensions: { camunda }, additionalModules: [{ translate: ["value", translate] }] });
+const modeler = new Modeler({
+  container,
+  textRenderer: textRenderer(container),
+  moddleExtensions: { camunda },
+  additionalModules: [{ translate: ["value", translate] }],
+});
 const canvas = modeler.get("canvas");
 const registry = modeler.get("elementRegistry");
 const chooser = page.querySelector("#editor-element");
@@ -25,8 +31,10 @@ for (const button of page.querySelectorAll("[data-zoom]")) {
 
 start({
   async open(xml) {
+    await loadFont(container);
     await modeler.importXML(xml);
     fit(READABLE_SCALE);
+    showStart();
   },
   content: async () => (await modeler.saveXML({ format: true })).xml,
   commandStack: () => modeler.get("commandStack"),
@@ -57,6 +65,14 @@ function showSelection() {
 
 function describe(element) {
   return element.waypoints ? `${describe(element.source)} → ${describe(element.target)}` : element.businessObject.name || translate("unnamed");
+}
+
+/** A chamber's own diagram may start anywhere. */
+function showStart() {
+  const event = elements().find((element) => element.type === "bpmn:StartEvent" && element.parent.type !== "bpmn:SubProcess");
+  if (event) {
+    canvas.scrollToElement(event, { left: PALETTE_WIDTH, top: 40, right: 40, bottom: 80 });
+  }
 }
 
 function fit(minimumScale) {
