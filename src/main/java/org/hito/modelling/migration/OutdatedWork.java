@@ -1,12 +1,11 @@
 package org.hito.modelling.migration;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
-import org.hito.workflow.engine.Deployments;
+import org.hito.workflow.engine.OutdatedDeployments;
 import org.hito.workflow.migration.RunningInstances;
 import org.springframework.stereotype.Component;
 
@@ -16,25 +15,20 @@ public class OutdatedWork {
 
     private final RunningInstances instances;
     private final ModelReleases releases;
-    private final Deployments deployments;
+    private final OutdatedDeployments deployments;
 
-    OutdatedWork(RunningInstances instances, ModelReleases releases, Deployments deployments) {
+    OutdatedWork(RunningInstances instances, ModelReleases releases, OutdatedDeployments deployments) {
         this.instances = instances;
         this.releases = releases;
         this.deployments = deployments;
     }
 
     public boolean existsIn(UUID initiative) {
-        return !withoutLatest(instances.deployments(initiative)).isEmpty();
+        return !deployments.among(instances.deployments(initiative)).isEmpty();
     }
 
     public Set<UUID> initiativesOn(ModelRelease release) {
-        List<String> old = withoutLatest(releases.deployments(release.id()));
+        List<String> old = deployments.among(releases.deployments(release.id()));
         return old.isEmpty() ? Set.of() : instances.initiativesOn(old);
-    }
-
-    private List<String> withoutLatest(Collection<String> all) {
-        String latest = deployments.latest().orElseThrow().id();
-        return all.stream().filter(it -> !it.equals(latest)).toList();
     }
 }

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
-import org.hito.workflow.engine.Deployments;
 import org.hito.workflow.engine.Models;
+import org.hito.workflow.engine.OutdatedDeployments;
 import org.hito.workflow.migration.RunningInstances;
 import org.hito.workflow.migration.RunningInstances.Usage;
 import org.hito.workflow.region.ModelFiles;
@@ -38,15 +38,15 @@ public class ReleaseUsage {
     private final ModelReleases releases;
     private final Models models;
     private final JdbcClient jdbc;
-    private final Deployments engine;
+    private final OutdatedDeployments outdatedDeployments;
 
     ReleaseUsage(
-            RunningInstances instances, ModelReleases releases, Models models, JdbcClient jdbc, Deployments engine) {
+            RunningInstances instances, ModelReleases releases, Models models, JdbcClient jdbc, OutdatedDeployments outdatedDeployments) {
         this.instances = instances;
         this.releases = releases;
         this.models = models;
         this.jdbc = jdbc;
-        this.engine = engine;
+        this.outdatedDeployments = outdatedDeployments;
     }
 
     public int count(ModelRelease release) {
@@ -63,11 +63,7 @@ public class ReleaseUsage {
 
     /** The releases with work that can be migrated. After an upgrade, these include the active one. */
     public List<ModelRelease> withOutdatedWork() {
-        String latest = engine.latest().orElseThrow().id();
-        Set<String> outdated = usage().stream()
-                .map(Usage::deployment)
-                .filter(it -> !it.equals(latest))
-                .collect(Collectors.toSet());
+        List<String> outdated = outdatedDeployments.among(usage().stream().map(Usage::deployment).toList());
         return releases.all().stream()
                 .filter(it -> releases.deployments(it.id()).stream().anyMatch(outdated::contains))
                 .toList();

@@ -159,7 +159,7 @@ class ModelLayoutTest {
 
         shapes.keySet().removeAll(ids(model.elements("boundaryEvent")));
 
-        assertThat(shapes).allSatisfy((id, shape) -> {
+        assertThat(shapes).isNotEmpty().allSatisfy((id, shape) -> {
             assertThat(shape.getMaxY()).as(id).isGreaterThan(start.getMinY());
             assertThat(shape.getMaxX()).as(id).isGreaterThan(start.getMinX());
         });
