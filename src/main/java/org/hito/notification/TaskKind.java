@@ -3,12 +3,14 @@ package org.hito.notification;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.workflow.engine.Models;
+import org.hito.workflow.task.TaskHandedOver;
 import org.hito.workflow.task.TaskOpened;
 import org.hito.workflow.task.TaskThings;
 import org.hito.workflow.task.TasksOfProcess;
@@ -21,6 +23,7 @@ import org.springframework.stereotype.Component;
 class TaskKind implements NoticeKind {
 
     private static final String SESSION = "council-session";
+    private static final String ASSIGNEE = "assignee";
 
     private final Outbox outbox;
     private final TasksOfProcess tasks;
@@ -62,6 +65,13 @@ class TaskKind implements NoticeKind {
         }
     }
 
+    @EventListener
+    void on(TaskHandedOver handed) {
+        Map<String, String> facts = facts(handed.task());
+        facts.put(ASSIGNEE, handed.assignee().toString());
+        outbox.put(this, handed.task().task(), facts);
+    }
+
     static Map<String, String> facts(TaskOpened task) {
         Map<String, String> facts = new HashMap<>(Map.of(
                 "process", task.process(),
@@ -77,7 +87,7 @@ class TaskKind implements NoticeKind {
     @Override
     public Optional<News> news(Occasion occasion) {
         boolean open = tasks.at(occasion.fact("instance"), occasion.fact("element")).stream()
-                .anyMatch(it -> it.id().equals(occasion.subject()) && it.open() && it.assignee() == null);
+                .anyMatch(it -> it.id().equals(occasion.subject()) && it.open() && Objects.equals(Objects.toString(it.assignee(), null), occasion.facts().get(ASSIGNEE)));
         return open ? Optional.of(told(occasion)) : Optional.empty();
     }
 

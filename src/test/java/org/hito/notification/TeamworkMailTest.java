@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.creation.phase.CreationScene;
+import org.hito.workflow.task.HandOverTask;
 import org.hito.workflow.teamwork.ColleaguesAddressed;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -30,6 +32,29 @@ class TeamworkMailTest {
 
     @Autowired
     ApplicationEventPublisher events;
+
+    @Autowired
+    HandOverTask handOver;
+
+    @Test
+    void aTaskThatIsHandedOverIsMailedToItsNewAssignee() {
+        CreationScene.Stage stage = creation.registered();
+        UUID professional = creation.member(stage, "PROFESSIONAL");
+        String task = creation.open(stage).get(0).id();
+        rounds.round();
+        jdbc.update("UPDATE person SET email = ? WHERE id = ?", NotificationScene.address(professional), professional);
+
+        creation.as(stage.director(), () -> {
+            handOver.execute(task, handOver.colleagues(task).get(0).username());
+            return true;
+        });
+        rounds.round();
+
+        assertThat(door.to(professional))
+                .filteredOn(it -> it.kind().equals("TASK"))
+                .singleElement()
+                .satisfies(it -> assertThat(it.plain()).contains("Se le asignó", "/tasks/" + task));
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {"todo.assigned", "todo.completed", "comment.mentioned"})

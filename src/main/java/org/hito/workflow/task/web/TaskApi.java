@@ -16,6 +16,7 @@ import org.hito.platform.past.Timeless;
 import org.hito.workflow.task.CompleteTask;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.FormSubmission;
+import org.hito.workflow.task.HandOverTask;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.MyTasks.TaskView;
@@ -47,6 +48,10 @@ class TaskApi {
     @WithoutWarnings
     record TaskCompletion(boolean completed) {}
 
+    /** @param person the username of one of the task's colleagues */
+    @Schema(name = "TaskHandOver")
+    record HandOver(@Nullable String person) {}
+
     private final MyTasks tasks;
     private final HandleTask handle;
     private final CompleteTask complete;
@@ -54,6 +59,7 @@ class TaskApi {
     private final FormCommands commands;
     private final FormSubmission submission;
     private final TaskContext context;
+    private final HandOverTask handOver;
 
     TaskApi(
             MyTasks tasks,
@@ -62,7 +68,7 @@ class TaskApi {
             TaskForms forms,
             FormCommands commands,
             FormSubmission submission,
-            TaskContext context) {
+            TaskContext context, HandOverTask handOver) {
         this.tasks = tasks;
         this.handle = handle;
         this.complete = complete;
@@ -70,6 +76,7 @@ class TaskApi {
         this.commands = commands;
         this.submission = submission;
         this.context = context;
+        this.handOver = handOver;
     }
 
     @GetMapping("/api/tasks")
@@ -118,6 +125,22 @@ class TaskApi {
     @Operation(summary = "Release a claimed task")
     TaskView giveBack(@PathVariable String id) {
         handle.giveBack(id);
+        return tasks.view(id);
+    }
+
+    @GetMapping("/api/tasks/{id}/colleagues")
+    @Operation(summary = "List the colleagues to whom you can hand a task over")
+    PageOf<HandOverTask.Colleague> colleagues(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            @RequestParam(required = false) @Nullable Integer limit) {
+        return PageOf.of(handOver.colleagues(id), after, PageLimit.of(limit), HandOverTask.Colleague::username);
+    }
+
+    @PostMapping("/api/tasks/{id}/hand-over")
+    @Operation(summary = "Hand a task over to a colleague who may do it")
+    TaskView handOver(@PathVariable String id, @RequestBody HandOver sent) {
+        handOver.execute(id, sent.person());
         return tasks.view(id);
     }
 

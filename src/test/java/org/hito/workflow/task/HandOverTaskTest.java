@@ -1,0 +1,108 @@
+package org.hito.workflow.task;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import com.jayway.jsonpath.JsonPath;
+import java.util.List;
+import java.util.UUID;
+import org.hito.creation.phase.CreationScene;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.identity.People;
+import org.hito.testing.Answer;
+import org.hito.testing.As;
+import org.hito.testing.HitoTest;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
+
+/** A task goes only to a colleague who may do it, and the audit log says who gave it to whom. */
+@HitoTest
+class HandOverTaskTest {
+
+    @Autowired
+    CreationScene scene;
+
+    @Autowired
+    People people;
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    private Stage stage;
+    private UUID professional;
+    private String task;
+
+    @BeforeEach
+    void register() {
+        stage = scene.registered();
+        professional = scene.member(stage, "PROFESSIONAL");
+        task = "/tasks/" + scene.open(stage).get(0).id();
+    }
+
+    @Test
+    void theColleagueGetsTheTaskAndIsNotified() {
+        assertThat(page(stage.director(), task)).contains(task + "/hand-over");
+        assertThat(page(stage.director(), task + "/hand-over")).contains("value=\"" + username(professional));
+        Answer.of(mvc, 422, post(task + "/hand-over").with(as.visitor(stage.director())));
+
+        Answer.of(mvc, 302, post(task + "/hand-over").param("person", username(professional)).with(as.visitor(stage.director())));
+
+        assertThat(scene.waiting(stage)).isEmpty();
+        assertThat(page(professional, "/inbox")).contains("le pasó la tarea «Formular la hipótesis»");
+        assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/history"))
+                .contains("pasó la tarea «Formular la hipótesis» a " + people.find(professional).orElseThrow().displayName());
+        handOver(409, stage.director(), username(professional));
+        assertThat(handOver(200, professional, username(stage.director()))).contains(username(stage.director()));
+        scene.workOn(stage, "formulate-hypothesis");
+        handOver(409, stage.director(), username(professional));
+    }
+
+    @Test
+    void nobodyOutsideTheAudienceGivesOrGetsIt() {
+        UUID secretary = scene.member(stage, "SECRETARY");
+        UUID stranger = scene.registered().director();
+
+        assertThat(colleagues(stage.director(), task)).containsExactly(username(professional));
+        for (String person : List.of(username(secretary), username(stranger), username(stage.director()), "nobody", "")) {
+            handOver(422, stage.director(), person);
+        }
+        handOver(404, stranger, username(professional));
+        handOver(404, secretary, username(professional));
+        assertThat(scene.trail(stage)).doesNotContain("task.handed-over");
+    }
+
+    @Test
+    void aVoteIsNeverHandedOver() {
+        scene.workUntilNothingWaits(stage);
+        UUID chair = scene.chair(stage);
+        task = "/tasks/" + scene.open(new Stage(chair, stage.initiative(), stage.client())).get(0).id();
+
+        assertThat(colleagues(chair, task)).isEmpty();
+        handOver(422, chair, username(professional));
+    }
+
+    private List<String> colleagues(UUID person, String path) {
+        return JsonPath.read(Answer.of(mvc, 200, get("/api" + path + "/colleagues").with(as.person(person))), "$.items[*].username");
+    }
+
+    private String handOver(int status, UUID person, String to) {
+        return Answer.of(mvc, status, post("/api" + task + "/hand-over")
+                .contentType("application/json")
+                .content("{\"person\": \"" + to + "\"}")
+                .with(as.person(person)));
+    }
+
+    private String username(UUID person) {
+        return people.find(person).orElseThrow().username();
+    }
+
+    private String page(UUID person, String path) {
+        return Answer.of(mvc, 200, get(path).accept("text/html").with(as.visitor(person)));
+    }
+}
