@@ -27,9 +27,10 @@ export function write(viewer, place) {
     first.forEach((id) => overlays.remove(id));
     const others = [];
     notes.forEach((note, at) => {
-      const step = getBBox(registry.get(note.dataset.note));
-      const best = spots(step, sizes[at])
-        .map((spot) => ({ ...spot, covers: 100 * covered(spot.box, [...taken, ...others]) + covered(spot.box, lines) }))
+      const element = registry.get(note.dataset.note);
+      const step = getBBox(element);
+      const best = (element.waypoints && element.label ? flowSpots(element.label, sizes[at]) : spots(step, sizes[at]))
+        .map((spot) => ({ ...spot, covers: covered(spot.box, [...taken, ...others]) + lines.filter((line) => touches(spot.box, line)).length }))
         .reduce((one, other) => (other.covers < one.covers ? other : one));
       others.push(best.box);
       note.dataset.grows = best.grows;
@@ -59,6 +60,12 @@ function spots(step, { width, height }) {
   ];
 }
 
+/** The corners of a long flow are far from its line, so its note goes beside its label, or else one line further away. */
+function flowSpots({ x, y, width, height }, size) {
+  const further = { x, y: y - size.height, width, height: height + 2 * size.height };
+  return [...spots({ x, y, width, height }, size), ...spots(further, size)];
+}
+
 /** What is on the picture as it was drawn: a name may be longer than the model says. */
 function drawn(viewer) {
   const registry = viewer.get("elementRegistry");
@@ -82,9 +89,15 @@ function onPicture(viewer, wanted) {
   return viewer.get("elementRegistry").filter((it) => it !== root && canvas.findRoot(it) === root && wanted(it));
 }
 
-/** How many of the boxes it touches; one that holds steps has room inside. */
+/** The area of the boxes that it covers. A subprocess has room inside. */
 function covered(box, boxes) {
-  return boxes.filter((it) => touches(box, it) && !(it.holds && inside(box, it))).length;
+  return boxes.filter((it) => touches(box, it) && !(it.holds && inside(box, it))).reduce((sum, it) => sum + overlap(box, it), 0);
+}
+
+function overlap(one, other) {
+  const width = Math.min(one.x + one.width, other.x + other.width) - Math.max(one.x, other.x);
+  const height = Math.min(one.y + one.height, other.y + other.height) - Math.max(one.y, other.y);
+  return width * height;
 }
 
 function touches(one, other) {

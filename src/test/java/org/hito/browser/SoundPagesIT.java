@@ -358,6 +358,7 @@ class SoundPagesIT {
             see(pages, "director", operating + "/years/" + action);
         }
         see(pages, "director", operating + "/diagram/times", operating + "/diagram/times/cases");
+        see(pages, "director", "/performance?model=phase-mobilisation");
         see(pages, "auditor", operating + "/history/3", operating + "/history/verification");
         see(pages, "director", "/initiatives/" + id("SELECT id::text FROM initiative WHERE name = 'Construcción'"));
         see(pages, "director", operating + "/enrolments", operating + "/enrolments/new");

@@ -195,7 +195,7 @@ public class TimesOfSteps {
         return keys;
     }
 
-    private String known(Asked asked) {
+    String known(Asked asked) {
         if (!models.processes().contains(asked.process())) {
             throw new NotFound("problem.model-not-found");
         }

@@ -20,14 +20,15 @@ public class StepTimes {
      * What was cancelled tells nothing about how long it takes; the engine calls such a gateway cancelled by its event. Indexes
      * {@code engine_awaited} and {@code engine_kept_awaited} have the same condition.
      */
-    private static final String AWAITED =
+    static final String IS_AWAITED =
             """
-             FROM engine_step a WHERE a.key = :process
-               AND (a.type IN ('userTask', 'callActivity', 'receiveTask') AND (a.gone IS NULL OR a.state <> 2)
-                 OR a.type = 'eventBasedGateway'
-                 OR a.type IN ('intermediateTimer', 'intermediateMessageCatch')
-                   AND (a.gone IS NULL OR a.state <> 2 AND a.gone > a.reached + interval '1 second'))
+            (a.type IN ('userTask', 'callActivity', 'receiveTask') AND (a.gone IS NULL OR a.state <> 2)
+              OR a.type = 'eventBasedGateway'
+              OR a.type IN ('intermediateTimer', 'intermediateMessageCatch')
+                AND (a.gone IS NULL OR a.state <> 2 AND a.gone > a.reached + interval '1 second'))
             """;
+
+    private static final String AWAITED = "FROM engine_step a WHERE a.key = :process AND " + IS_AWAITED;
 
     private static final String OF_KEYS =
             """

@@ -62,12 +62,16 @@ public class TasksOfProcess {
 
     /** Keys of everything that ever had a task in an initiative. */
     public Set<String> keysIn(UUID initiative) {
+        return keysIn(Set.of(initiative));
+    }
+
+    public Set<String> keysIn(Collection<UUID> initiatives) {
         return jdbc.sql(
                         """
-                        SELECT business_key FROM inbox_entry WHERE initiative = :initiative
-                        UNION SELECT business_key FROM inbox_task WHERE initiative = :initiative AND state = 'OPEN'
+                        SELECT business_key FROM inbox_entry WHERE initiative = ANY (:initiatives)
+                        UNION SELECT business_key FROM inbox_task WHERE initiative = ANY (:initiatives) AND state = 'OPEN'
                         """)
-                .param("initiative", initiative)
+                .param("initiatives", initiatives.toArray(UUID[]::new))
                 .query(String.class)
                 .set();
     }

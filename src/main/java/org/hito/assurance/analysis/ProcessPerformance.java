@@ -1,0 +1,158 @@
+package org.hito.assurance.analysis;
+
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.hito.assurance.analysis.PerformanceReport.PathMetrics;
+import org.hito.assurance.analysis.PerformanceReport.ReleaseMetrics;
+import org.hito.assurance.analysis.PerformanceReport.StepMetrics;
+import org.hito.assurance.analysis.PerformanceScope.Scope;
+import org.hito.assurance.analysis.TimesOfSteps.Asked;
+import org.hito.platform.NotFound;
+import org.hito.workflow.engine.ModelBranches;
+import org.hito.workflow.engine.ModelBranches.Branch;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.engine.ProcessStatistics;
+import org.hito.workflow.engine.ProcessStatistics.Completed;
+import org.hito.workflow.engine.ProcessStatistics.Count;
+import org.hito.workflow.engine.ProcessStatistics.Definition;
+import org.hito.workflow.engine.ProcessStatistics.Passages;
+import org.hito.workflow.engine.ProcessStatistics.Punctuality;
+import org.hito.workflow.engine.ReleaseNumbers;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Reports the duration and the on-time rate of each step of a process, and how often each path is taken. */
+@Component
+public class ProcessPerformance {
+
+    private final PerformanceScope scopes;
+    private final TimesOfSteps times;
+    private final ProcessStatistics statistics;
+    private final ModelBranches branches;
+    private final ReleaseNumbers releaseNumbers;
+    private final Models models;
+    private final Clock clock;
+
+    ProcessPerformance(PerformanceScope scopes, TimesOfSteps times, ProcessStatistics statistics, ModelBranches branches, ReleaseNumbers releaseNumbers, Models models, Clock clock) {
+        this.scopes = scopes;
+        this.times = times;
+        this.statistics = statistics;
+        this.branches = branches;
+        this.releaseNumbers = releaseNumbers;
+        this.models = models;
+        this.clock = clock;
+    }
+
+    /**
+     * @param release null for all releases together
+     * @param compare a second release, or null
+     */
+    public PerformanceReport report(Asked asked, @Nullable Integer release, @Nullable Integer compare) {
+        Scope scope = scopes.of(asked.initiative());
+        String process = times.known(asked);
+        List<Definition> all = statistics.definitions(process);
+        Map<String, Integer> numbers = releaseNumbers.byDeployment();
+        Map<Integer, List<Definition>> byRelease = all.stream()
+                .filter(it -> numbers.containsKey(it.deployment()))
+                .collect(Collectors.groupingBy(it -> numbers.getOrDefault(it.deployment(), 0)));
+        return new PerformanceReport(
+                process,
+                models.name(process, locale()),
+                scope.community(),
+                scope.disclosure() == Disclosure.ANONYMOUS,
+                byRelease.keySet().stream().sorted(Comparator.reverseOrder()).toList(),
+                metrics(process, scope, release, release == null ? all : definitions(byRelease, release)),
+                compare == null ? null : metrics(process, scope, compare, definitions(byRelease, compare)));
+    }
+
+    private static List<Definition> definitions(Map<Integer, List<Definition>> byRelease, int release) {
+        List<Definition> definitions = byRelease.get(release);
+        if (definitions == null) {
+            throw new NotFound("problem.performance-release");
+        }
+        return definitions;
+    }
+
+    private ReleaseMetrics metrics(String process, Scope scope, @Nullable Integer release, List<Definition> definitions) {
+        return new ReleaseMetrics(
+                release, definitions.get(0).version(), steps(process, scope, definitions), paths(process, scope, definitions));
+    }
+
+    /** The tasks and calls of the newest definition, and every other element that has a number to show. */
+    private List<StepMetrics> steps(String process, Scope scope, List<Definition> definitions) {
+        Disclosure disclosure = scope.disclosure();
+        Map<String, Completed> completed = statistics.completed(process, scope.runs(), definitions).stream()
+                .filter(it -> disclosure.shows(it.count()))
+                .collect(Collectors.toMap(Completed::element, it -> it, (one, other) -> one, TreeMap::new));
+        Map<String, Punctuality> punctuality =
+                statistics.punctuality(process, scope.runs(), definitions, clock.instant()).stream()
+                        .collect(Collectors.toMap(Punctuality::element, it -> it));
+        Map<String, String> names = new LinkedHashMap<>();
+        models.stepsOf(definitions.get(0).id(), locale()).stream()
+                .filter(it -> it.kind().human() || completed.containsKey(it.id()))
+                .forEach(it -> names.put(it.id(), it.name()));
+        completed.keySet().forEach(it -> names.computeIfAbsent(it, id -> models.label(process, id, locale())));
+        List<StepMetrics> steps = new ArrayList<>();
+        names.forEach((element, name) -> {
+            Completed done = completed.getOrDefault(element, new Completed(element, Count.NONE, null));
+            Punctuality due = punctuality.getOrDefault(element, new Punctuality(element, Count.NONE, 0));
+            steps.add(new StepMetrics(
+                    element,
+                    name,
+                    disclosure.shows(done.count()) ? disclosure.cases(done.count()) : null,
+                    done.medianSeconds(),
+                    disclosure.percent(due.onTime(), due.count())));
+        });
+        return steps;
+    }
+
+    /** The paths of the newest definition, and the earlier ones that have a number to show. */
+    private List<PathMetrics> paths(String process, Scope scope, List<Definition> definitions) {
+        List<Branch> all =
+                definitions.stream().flatMap(it -> branches.of(it.id()).stream()).toList();
+        List<Passages> passages = statistics.passages(process, scope.runs(), all);
+        Set<List<String>> listed = new HashSet<>();
+        List<PathMetrics> paths = new ArrayList<>();
+        for (Branch branch : all) {
+            if (listed.add(List.of(branch.source(), branch.flow()))) {
+                PathMetrics path = path(branch, passages, scope.disclosure());
+                if (branch.definition().equals(definitions.get(0).id()) || path.cases() != null && path.cases() > 0) {
+                    paths.add(path);
+                }
+            }
+        }
+        return paths;
+    }
+
+    private PathMetrics path(Branch branch, List<Passages> passages, Disclosure disclosure) {
+        Map<@Nullable String, Count> byFlow = new HashMap<>();
+        passages.stream().filter(it -> it.source().equals(branch.source())).forEach(it -> byFlow.put(it.flow(), it.count()));
+        Count total = Objects.requireNonNullElse(byFlow.remove(null), Count.NONE);
+        Count taken = byFlow.getOrDefault(branch.flow(), Count.NONE);
+        boolean shown = disclosure.showsChoice(List.copyOf(byFlow.values()));
+        return new PathMetrics(
+                branch.flow(),
+                models.labelIn(branch.definition(), branch.source(), locale()),
+                branch.labels().stream()
+                        .map(it -> models.labelIn(branch.definition(), it, locale()))
+                        .collect(Collectors.joining(" / ")),
+                shown ? disclosure.cases(taken) : null,
+                shown ? disclosure.percent(taken.cases(), total) : null);
+    }
+
+    private static Locale locale() {
+        return LocaleContextHolder.getLocale();
+    }
+}

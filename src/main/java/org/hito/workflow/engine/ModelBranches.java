@@ -1,0 +1,67 @@
+package org.hito.workflow.engine;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.camunda.bpm.engine.RepositoryService;
+import org.camunda.bpm.model.bpmn.instance.EventBasedGateway;
+import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
+import org.springframework.stereotype.Component;
+
+/** Finds the places at which a model chooses between paths. */
+@Component
+public class ModelBranches {
+
+    /**
+     * One path of a choice. The history does not record flows, so flows between the same two nodes are one branch.
+     *
+     * @param flow the id of the first of these flows
+     * @param labels the ids of the elements that name the branch: its named flows, or else its target
+     */
+    public record Branch(String definition, String source, String flow, String target, List<String> labels) {}
+
+    private final Map<String, List<Branch>> byDefinition = new ConcurrentHashMap<>();
+
+    private final RepositoryService repository;
+
+    ModelBranches(RepositoryService repository) {
+        this.repository = repository;
+    }
+
+    /** In the order of the flow. */
+    public List<Branch> of(String definition) {
+        return byDefinition.computeIfAbsent(definition, id -> FlowOrder.of(repository.getBpmnModelInstance(id)).stream()
+                .filter(ModelBranches::chooses)
+                .flatMap(node -> byTarget(node).stream())
+                .map(flows -> branch(id, flows))
+                .toList());
+    }
+
+    private static boolean chooses(FlowNode node) {
+        Collection<List<SequenceFlow>> paths = byTarget(node);
+        boolean conditional = paths.stream().flatMap(List::stream).anyMatch(it -> it.getConditionExpression() != null);
+        return paths.size() > 1 && (conditional || node instanceof EventBasedGateway);
+    }
+
+    private static Collection<List<SequenceFlow>> byTarget(FlowNode node) {
+        return node.getParentElement().getChildElementsByType(SequenceFlow.class).stream()
+                .filter(it -> node.equals(it.getSource()))
+                .collect(Collectors.groupingBy(SequenceFlow::getTarget, LinkedHashMap::new, Collectors.toList()))
+                .values();
+    }
+
+    private static Branch branch(String definition, List<SequenceFlow> flows) {
+        SequenceFlow first = flows.get(0);
+        String target = first.getTarget().getId();
+        List<String> named = flows.stream()
+                .filter(it -> it.getName() != null)
+                .map(SequenceFlow::getId)
+                .toList();
+        return new Branch(
+                definition, first.getSource().getId(), first.getId(), target, named.isEmpty() ? List.of(target) : named);
+    }
+}

@@ -1,0 +1,98 @@
+package org.hito.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.BoundingBox;
+import com.microsoft.playwright.options.ColorScheme;
+import java.util.Map;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.testing.ReleaseTestBase;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Diagrams keep the BPMN notation in both themes, and open readable. */
+@ExtendWith(Browsers.class)
+class DiagramsIT extends ReleaseTestBase {
+
+    private static final String START = "StartEvent_InitiativeRegistered";
+
+    @ParameterizedTest
+    @EnumSource(names = {"LIGHT", "DARK"})
+    void bordersAndSymbolsKeepTheirMeaningInEveryState(ColorScheme theme) {
+        Stage stage = creation.registered();
+        try (Visitor director = director(stage, theme)) {
+            Page page = director.open("/initiatives/" + stage.initiative() + "/diagram").page;
+            page.waitForSelector(".djs-shape.is-active");
+
+            assertThat(border(page, "EndEvent_Operating")).isGreaterThanOrEqualTo(2 * border(page, START));
+            assertThat(border(page, "CallActivity_Mobilisation"))
+                    .isEqualTo(border(page, "CallActivity_Strategy"))
+                    .isGreaterThanOrEqualTo(2 * border(page, "UserTask_RecordLaunch"));
+            assertThat(style(page, "StartEvent_InitiativeHeld", "circle", "strokeDasharray")).isNotEqualTo("none");
+            assertThat(style(page, "Gateway_StrategyResolution", "path", "fill"))
+                    .isEqualTo(style(page, "Gateway_StrategyResolution", "polygon", "stroke"));
+            assertThat(style(page, "UserTask_RecordLaunch", "rect", "fill"))
+                    .isEqualTo(theme == ColorScheme.DARK ? "rgb(21, 32, 34)" : "rgb(255, 255, 255)");
+            director.mustBeSound();
+        }
+    }
+
+    @Test
+    void metricsAreWrittenOnStepsAndPathsAndATaskIsHandedOver() {
+        Stage stage = creation.registered();
+        creation.workUntil(stage, "submit-milestone");
+        String compare = "&compare=" + releases.active().number();
+        try (Visitor director = director(stage, ColorScheme.LIGHT)) {
+            Page page = director.open("/performance?model=phase-mobilisation" + compare).page;
+            page.waitForFunction("document.querySelectorAll('.diagram-notes [data-note]').length === 0");
+
+            assertThat(page.locator(".djs-overlay [data-note=UserTask_IdentifyActors]").count()).isEqualTo(2);
+            assertThat(page.locator(".djs-overlay .is-path").allInnerTexts()).contains("100\u00a0%");
+            director.mustBeSound();
+        }
+        Stage other = creation.registered();
+        try (Visitor director = director(other, ColorScheme.LIGHT)) {
+            director.open("/tasks/" + creation.open(other).get(0).id()).press("a[href$='/hand-over']").mustBeSound();
+            director.page.check("[name=person]");
+            assertThat(director.press("form[action$='/hand-over'] button").text()).contains("Pasó la tarea");
+        }
+    }
+
+    @Test
+    void theEditorOpensAtTheStartWithLabelsOfReadableSize() {
+        try (Visitor admin = Visitor.withSession(port, Visitor.Screen.DESK, as.session("admin"))) {
+            Page page = admin.open(draft(Map.of()).path() + "/edit?file=bpmn/creation/initiative-lifecycle.bpmn").page;
+            page.waitForSelector("[data-action=save]:enabled");
+
+            assertThat(page.locator(".djs-label tspan").allTextContents())
+                    .as("whole words")
+                    .contains("registrada", "Devuelto", "Rechazado");
+            BoundingBox canvas = page.locator(".editor-canvas").boundingBox();
+            BoundingBox palette = page.locator(".djs-palette").boundingBox();
+            BoundingBox start = shape(page, START, "circle").boundingBox();
+            assertThat(start.width).isGreaterThan(0.9 * 36);
+            assertThat(start.x).isBetween(palette.x + palette.width, canvas.x + canvas.width / 2);
+            assertThat(start.y).isBetween(canvas.y, canvas.y + canvas.height / 2);
+        }
+    }
+
+    private Visitor director(Stage stage, ColorScheme theme) {
+        return Visitor.withSession(port, new Visitor.Screen("es", theme, 1280, true), as.cookie(stage.director()).getValue());
+    }
+
+    private static double border(Page page, String element) {
+        return Double.parseDouble(style(page, element, "*", "strokeWidth").replace("px", ""));
+    }
+
+    private static String style(Page page, String element, String part, String property) {
+        return (String) shape(page, element, part).evaluate("it => getComputedStyle(it)." + property);
+    }
+
+    private static Locator shape(Page page, String element, String part) {
+        return page.locator("[data-element-id=" + element + "] > .djs-visual > " + part).first();
+    }
+}
