@@ -4,6 +4,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.camunda.bpm.engine.TaskService;
@@ -78,7 +79,9 @@ public class TaskProjection implements TaskWatcher {
         String partOf = router.module(ownerProcess).partOf(ownerProcess, businessKey);
         TaskScope scope = router.module(partOf).scope(partOf, businessKey);
         TaskAssignment assignment = assignments.of(task.getProcessDefinitionId(), element, form);
-        Route route = router.route(partOf, businessKey, element, seat, assignment, scope);
+        Optional<UUID> member = MemberSteps.member(execution);
+        Route route = member.flatMap(router::toPerson)
+                .orElseGet(() -> router.route(partOf, businessKey, element, seat, assignment, scope));
         Integer term = term(process, assignment);
         Instant now = clock.instant();
         TaskRow row = new TaskRow(
@@ -107,6 +110,7 @@ public class TaskProjection implements TaskWatcher {
                 && !assignment.hasDynamicForm()
                 && TaskAssignment.isExtensible(process)) {
             table.markPerMember(row.id());
+            member.ifPresent(it -> table.reassignTo(row.id(), it));
         }
         trail.record(TaskRecords.entry(row, "task.created")
                 .reference(process + ":" + execution.getProcessDefinition().getVersion()));

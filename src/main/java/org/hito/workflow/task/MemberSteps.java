@@ -1,0 +1,96 @@
+package org.hito.workflow.task;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.camunda.bpm.engine.delegate.VariableScope;
+import org.camunda.bpm.engine.impl.bpmn.behavior.MultiInstanceActivityBehavior;
+import org.camunda.bpm.engine.impl.bpmn.parser.AbstractBpmnParseListener;
+import org.camunda.bpm.engine.impl.cfg.AbstractProcessEnginePlugin;
+import org.camunda.bpm.engine.impl.cfg.ProcessEngineConfigurationImpl;
+import org.camunda.bpm.engine.impl.el.FixedValue;
+import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
+import org.camunda.bpm.engine.impl.pvm.process.ActivityImpl;
+import org.camunda.bpm.engine.impl.util.xml.Element;
+import org.hito.workflow.engine.ParseListeners;
+import org.hito.workflow.engine.TaskAssignments;
+import org.hito.workflow.region.MemberStep;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.stereotype.Component;
+
+/** Gives the engine the members of a {@link MemberStep}. Beans are looked up late, because the engine is created first. */
+@Component
+class MemberSteps extends AbstractProcessEnginePlugin {
+
+    private static final String MEMBER = "hito.member";
+
+    /** Stands for the one task of a step that nobody holds. It is routed like any other. */
+    private static final String NOBODY = "";
+
+    private final ObjectProvider<TaskRouter> routers;
+    private final ObjectProvider<TaskAssignments> assignments;
+
+    MemberSteps(ObjectProvider<TaskRouter> routers, ObjectProvider<TaskAssignments> assignments) {
+        this.routers = routers;
+        this.assignments = assignments;
+    }
+
+    /** The person whose task an execution has. Empty for any other kind of step. */
+    static Optional<UUID> member(ExecutionEntity execution) {
+        return execution.getActivity().isMultiInstance()
+                        && execution.getVariable(MEMBER) instanceof String id
+                        && !id.equals(NOBODY)
+                ? Optional.of(UUID.fromString(id))
+                : Optional.empty();
+    }
+
+    @Override
+    public void preInit(ProcessEngineConfigurationImpl engine) {
+        engine.setBpmnParseFactory(MemberStep::parse);
+        ParseListeners.add(engine, new AbstractBpmnParseListener() {
+            @Override
+            public void parseMultiInstanceLoopCharacteristics(Element task, Element marker, ActivityImpl body) {
+                if (body.getActivityBehavior() instanceof MultiInstanceActivityBehavior loop
+                        && MemberStep.COLLECTION.equals(loop.getCollectionVariable())) {
+                    loop.setCollectionElementVariable(MEMBER);
+                    loop.setCollectionExpression(new Members(task.attribute("id")));
+                }
+            }
+        });
+    }
+
+    private List<String> members(ExecutionEntity execution, String element) {
+        TaskRouter router = routers.getObject();
+        ExecutionEntity owner = TaskRouter.owner(execution);
+        String process = owner.getProcessDefinition().getKey();
+        String businessKey = owner.getProcessBusinessKey();
+        String partOf = router.module(process).partOf(process, businessKey);
+        TaskRouter.Route route = router.route(
+                partOf,
+                businessKey,
+                element,
+                null,
+                assignments.getObject().of(execution.getProcessDefinitionId(), element, ""),
+                router.module(partOf).scope(partOf, businessKey));
+        List<String> members = router.holders(route.audience()).stream()
+                .map(UUID::toString)
+                .sorted()
+                .toList();
+        return members.isEmpty() || route.routing() == TaskRow.Routing.FALLBACK ? List.of(NOBODY) : members;
+    }
+
+    private final class Members extends FixedValue {
+
+        private final String element;
+
+        Members(String element) {
+            super(MemberStep.COLLECTION);
+            this.element = element;
+        }
+
+        @Override
+        public Object getValue(VariableScope scope) {
+            return members((ExecutionEntity) scope, element);
+        }
+    }
+}
