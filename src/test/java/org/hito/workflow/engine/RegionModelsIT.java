@@ -105,12 +105,12 @@ class RegionModelsIT extends ReleaseTestBase {
             quoteCharacter = '`',
             textBlock =
                     """
-            creation/phase-strategy.bpmn | camunda:formRef="map-cluster" | camunda:formRef="no-form" | UserTask_MapCluster: The form forms/creation/no-form.form does not exist
-            creation/phase-strategy.bpmn | ${compileDossierDelegate} | ${runtime.exec()} | ServiceTask_CompileDossier: Hito has no service
+            creation/phase-strategy.bpmn | camunda:formRef="map-cluster" | camunda:formRef="no-form" | User Task “Trazar el mapa del cluster”: The form forms/creation/no-form.form does not exist
+            creation/phase-strategy.bpmn | ${compileDossierDelegate} | ${runtime.exec()} | Service Task “Compilar el expediente”: Hito has no service
             creation/phase-strategy.bpmn | targetRef="ServiceTask_CompileDossier" | targetRef="EndEvent_PhaseSubmitted" | complete evidence
             creation/phase-strategy.bpmn | ${round &gt; 1} | ${round &gt; 9} | must be resubmitted
             creation/phase-structuring.bpmn | sourceRef="UserTask_AssessInstitutions" targetRef="UserTask_SecureResources" | sourceRef="UserTask_AssessInstitutions" targetRef="UserTask_DesignOrganisation" | Funding must be secured
-            creation/initiative-lifecycle.bpmn | sourceRef="CallActivity_Strategy" targetRef="CallActivity_ApproveStrategy" | sourceRef="CallActivity_Strategy" targetRef="CallActivity_Structuring" | CallActivity_Strategy: Every phase needs the approval
+            creation/initiative-lifecycle.bpmn | sourceRef="CallActivity_Strategy" targetRef="CallActivity_ApproveStrategy" | sourceRef="CallActivity_Strategy" targetRef="CallActivity_Structuring" | CallActivity_Strategy: Call Activity “II. Desarrollo estratégico”: Every phase needs the approval
             """)
     void eachFaultNamesFileElementAndMend(String file, String was, String is, String told, @TempDir Path folder)
             throws IOException {
