@@ -106,8 +106,13 @@ class ListEnrolmentReversal implements ImportReversal {
         if (last != null && last.living()) {
             drop.end(last, currentActor.person(), grounds);
         }
-        jdbc.sql("DELETE FROM enrolment WHERE initiative = ? AND organisation = ? AND NOT proposed")
-                .params(actor.initiative(), actor.organisation())
+        // A departure that somebody recorded before the import stays.
+        jdbc.sql(
+                        """
+                        DELETE FROM enrolment
+                        WHERE initiative = ? AND organisation = ? AND NOT proposed AND (decided_by IS NULL OR id = ?)
+                        """)
+                .params(actor.initiative(), actor.organisation(), last == null ? null : last.id())
                 .update();
         trail.record(TrailEntry.of(AuditStream.initiative(actor.initiative()), "actor.left-out")
                 .with("organisation", actor.organisation().toString())

@@ -226,6 +226,28 @@ class ListImportTest {
     }
 
     @Test
+    void anEarlierDepartureOutlivesTheAnnulment() {
+        UUID initiative = scene.stage.initiative();
+        beans.getBean(Community.class).takesPart(initiative, "Alfa " + list.mark, ActorKind.FIRM);
+        jdbc.sql(
+                        """
+                        INSERT INTO enrolment (id, initiative, organisation, requested_by, requested_at, status, proposed,
+                                               decided_by, decided_at)
+                        SELECT gen_random_uuid(), initiative, organisation, requested_by, requested_at - interval '1 year',
+                               'LEFT', false, requested_by, requested_at - interval '1 month'
+                        FROM enrolment WHERE initiative = ?
+                        """)
+                .param(initiative)
+                .update();
+        JsonNode read = list.upload(FIRMS, list.csv("Nombre\nAlfa #\n"));
+        enrol(read, Map.of("chainLink", "MACHINERY", "constituted", true, "municipality", "Bello"));
+
+        annul(confirm(200, read, Map.of()));
+
+        assertThat(scene.get(scene.path() + "/enrolments").findValuesAsString("status")).contains("LEFT");
+    }
+
+    @Test
     void onlyTheDirectorEnrolsAndASecondInitiativeNeedsAnIdentity() {
         byte[] file = list.csv("Nombre;Municipio;Eslabón;Constituida\nAlfa #;Bello;MACHINERY;Sí\n");
         String path = FIRMS + "&initiative=" + scene.stage.initiative();
