@@ -55,7 +55,7 @@ class ExtractImports implements ImportReversal {
     /** An extract that an earlier version stored has no import. */
     void measured(RegisterExtract extract, Measurement made) {
         batches.find(extract.id())
-                .ifPresent(it -> batches.add(it.id(), List.of(ImportItem.created("measurement", made.id()))));
+                .ifPresent(it -> batches.add(it.id(), List.of(ImportItem.created(Measurement.TYPE, made.id()))));
     }
 
     @Override

@@ -77,17 +77,7 @@ final class ExtractReading {
     List<Remark> assumptions() {
         return questions().stream()
                 .filter(it -> it.answer() == null)
-                .flatMap(question -> Stream.ofNullable(question.assumption())
-                        .map(it -> new Remark(
-                                it.code(),
-                                it.text(),
-                                null,
-                                it.columns(),
-                                List.of(),
-                                question.key(),
-                                question.options().stream()
-                                        .map(Question.Option::value)
-                                        .toList())))
+                .map(Question::unanswered)
                 .toList();
     }
 

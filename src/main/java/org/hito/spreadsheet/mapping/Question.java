@@ -48,7 +48,7 @@ public record Question(
     }
 
     /** The warning for a caller who has not answered. */
-    Remark unanswered() {
+    public Remark unanswered() {
         return (assumption == null ? Remark.of("QUESTION_OPEN", text) : assumption).answeredBy(this);
     }
 }
