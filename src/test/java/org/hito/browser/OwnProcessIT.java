@@ -1,15 +1,18 @@
 package org.hito.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import com.microsoft.playwright.Page;
 import java.util.UUID;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Seat;
 import org.hito.council.round.RoundList;
+import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ReleaseStatus;
+import org.hito.testing.Answer;
 import org.hito.testing.ReleaseTestBase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,14 +38,9 @@ class OwnProcessIT extends ReleaseTestBase {
         try (Visitor admin = Visitor.withSession(port, Visitor.Screen.PHONE, as.session("admin"));
                 Visitor lawyer = Visitor.withSession(port, Visitor.Screen.DESK, as.session("counsel"))) {
             createGroup(admin);
-            String release = admin.open("/model-releases")
-                    .press("form[action$='/drafts'] button")
-                    .path();
+            String release = draftRelease(admin);
             addReview(admin);
-            admin.open(release).press("form[action$='/submit'] button").press(CONFIRM);
-            approve(releases.get(UUID.fromString(release.substring(release.lastIndexOf('/') + 1))));
-            admin.open(release).press("form[action$='/activate'] button").press(CONFIRM);
-            assertThat(releases.active().path()).isEqualTo(release);
+            approveAndActivate(admin, release, REVIEW);
             migrate(admin, reviewed);
             migrate(admin, exempt);
 
@@ -57,6 +55,71 @@ class OwnProcessIT extends ReleaseTestBase {
             lawyer.press("button[value=complete]");
             assertThat(creation.waiting(reviewed)).contains("identify-actors");
         }
+    }
+
+    @Test
+    void aRequestTypeMadeByGuidedStepsRunsToItsEnd() {
+        CreationScene.Stage stage = creation.registered();
+        String requests = "/initiatives/" + stage.initiative() + "/requests";
+        try (Visitor admin = Visitor.withSession(port, Visitor.Screen.DESK, as.session("admin"));
+                Visitor director = visitor(Visitor.Screen.DESK, stage.director());
+                Visitor professional = visitor(Visitor.Screen.PHONE, addProfessional(stage))) {
+            String release = draftRelease(admin);
+            admin.press("a[href$='/edit']").press("a[href$='/edit/request']").mustBeSound();
+            admin.page.fill("[name=name]", "Patrocinio");
+            admin.page.fill("[name=nameEnglish]", "Sponsorship");
+            admin.page.check("[name=vote][value=ABOVE]");
+            admin.page.fill("[name=voteLimit]", "5000000");
+            assertThat(admin.press("button[value=save]").text()).contains("has no problems");
+            approveAndActivate(admin, release, "Sponsorship");
+
+            professional.open(requests).mustBeSound();
+            professional.press("a[href*='/requests/new/']").mustBeSound();
+            professional.page.fill("[name=purpose]", "Feria del cacao");
+            professional.page.fill("[name=amount]", "8000000");
+            String request = professional.press("button.btn-primary[value=complete]").path();
+            professional.mustBeSound();
+
+            director.open("/inbox").press("main a:has-text('Review the request')");
+            assertThat(director.text()).contains("Feria del cacao");
+            director.page.check("[name=reviewDecision][value=APPROVE]");
+            director.press("button.btn-primary[value=complete]");
+            try (Visitor chair = visitor(Visitor.Screen.PHONE, creation.chair(stage))) {
+                chair.open("/rounds/" + creation.openRound(stage).id());
+                assertThat(chair.open(request + "/papers/1").text()).contains("Feria del cacao");
+                chair.mustBeSound();
+            }
+            creation.council(stage, Vote.APPROVE);
+
+            assertThat(professional.open(request).text()).contains("Approved");
+            professional.mustBeSound();
+            assertThat(professional.open(requests).text()).contains("Feria del cacao", "Approved");
+        }
+    }
+
+    private Visitor visitor(Visitor.Screen screen, UUID person) {
+        return Visitor.withSession(port, screen, as.cookie(person).getValue());
+    }
+
+    private UUID addProfessional(CreationScene.Stage stage) {
+        UUID person = creation.person("professional", "PROFESSIONAL");
+        Answer.of(
+                mvc,
+                201,
+                post("/api/initiatives/" + stage.initiative() + "/team").with(as.person(stage.director())),
+                "{\"person\": \"professional-%s\", \"role\": \"PROFESSIONAL\"}".formatted(person));
+        return person;
+    }
+
+    private static String draftRelease(Visitor admin) {
+        return admin.open("/model-releases").press("form[action$='/drafts'] button").path();
+    }
+
+    private void approveAndActivate(Visitor admin, String release, String change) {
+        admin.open(release).press("form[action$='/submit'] button").press(CONFIRM);
+        approve(releases.get(UUID.fromString(release.substring(release.lastIndexOf('/') + 1))), change);
+        admin.open(release).press("form[action$='/activate'] button").press(CONFIRM);
+        assertThat(releases.active().path()).isEqualTo(release);
     }
 
     private static void createGroup(Visitor admin) {
@@ -83,13 +146,12 @@ class OwnProcessIT extends ReleaseTestBase {
         assertThat(admin.press("button[value=save]").text()).contains("Legal review", "has no problems");
     }
 
-    private void approve(ModelRelease release) {
+    private void approve(ModelRelease release, String change) {
         UUID round = rounds.last(release.item()).orElseThrow().id();
         for (Seat seat : bodies.seats(bodies.communityCouncil().orElseThrow())) {
             if (seat.holder() != null && releases.get(release.id()).status() == ReleaseStatus.SUBMITTED) {
-                try (Visitor member = Visitor.withSession(
-                        port, Visitor.Screen.DESK, as.cookie(seat.holder()).getValue())) {
-                    assertThat(member.open(release.path() + "/changes").text()).contains(REVIEW);
+                try (Visitor member = visitor(Visitor.Screen.DESK, seat.holder())) {
+                    assertThat(member.open(release.path() + "/changes").text()).contains(change);
                     member.open("/rounds/" + round).page.check("input[name=vote][value=APPROVE]");
                     member.press("form:has(input[name=vote]) button.btn-primary");
                 }

@@ -15,6 +15,7 @@ public enum ApiSubject {
     SESSIONS("Sessions and minutes", "Agendas, attendance, meeting packs and minutes."),
     VOTES("Votes and decisions", "Voting rounds, ballots, recusals, opinions, decisions and their conditions."),
     OPERATION("Operation", "Agreements, yearly plans, actions and communications of running initiatives."),
+    REQUESTS("Requests", "Runs of the chamber's own processes, such as the approval of a sponsorship."),
     PROJECTS("Projects", "Projects, their expenses and working groups."),
     FUNDING("Funding", "Contributions, receipts and the expenses paid from them."),
     RESULTS("Indicators", "Indicators, baselines, targets, measurements and evaluation."),

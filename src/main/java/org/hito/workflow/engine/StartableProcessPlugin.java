@@ -48,7 +48,7 @@ class StartableProcessPlugin extends AbstractCamundaConfiguration {
     private static void rememberEndEvents(ScopeImpl scope) {
         for (ActivityImpl activity : scope.getActivities()) {
             String type = String.valueOf(activity.getProperties().get(BpmnProperties.TYPE));
-            if (type.endsWith("EndEvent") && activity.getName() != null) {
+            if (type.endsWith("EndEvent") && activity.getProperty("name") != null) {
                 ExecutionListener reached = execution -> execution.setVariable(LAST_END, activity.getId());
                 activity.addListener(ExecutionListener.EVENTNAME_START, reached);
             }

@@ -17,6 +17,7 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.TeamRole;
 import org.hito.workflow.assignment.Assignees;
+import org.hito.workflow.region.RequestModel;
 import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.TaskRow.Routing;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,6 @@ import org.springframework.stereotype.Component;
 class TaskRouter {
 
     static final String SEAT = "seat";
-    private static final String REQUESTER = "requester";
 
     /** The holder of a task that nobody may do yet. */
     private static final UUID NOBODY = new UUID(0, 0);
@@ -129,7 +129,7 @@ class TaskRouter {
      * else holds goes to the director, the chair or the rest of the team, in this order.
      */
     private Route inRequest(TaskAssignment assignment, TaskScope scope, UUID requester) {
-        List<String> drawn = assignment.person().isEmpty() && assignment.groups().contains(REQUESTER)
+        List<String> drawn = assignment.person().isEmpty() && assignment.groups().contains(RequestModel.REQUESTER)
                 ? named(holders(drawn(assignment, scope)).stream()).toList()
                 : others(drawn(assignment, scope), requester);
         if (!drawn.isEmpty()) {
@@ -158,7 +158,7 @@ class TaskRouter {
     }
 
     private Stream<String> keys(String name, TaskScope scope) {
-        if (name.equals(REQUESTER)) {
+        if (name.equals(RequestModel.REQUESTER)) {
             return named(Stream.ofNullable(scope.requester()));
         }
         if (!TaskAssignment.ROLES.contains(name)) {

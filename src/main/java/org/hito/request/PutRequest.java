@@ -1,0 +1,100 @@
+package org.hito.request;
+
+import java.time.Clock;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.body.Bodies;
+import org.hito.council.item.ComposedLines;
+import org.hito.council.item.ComposedTitles;
+import org.hito.council.item.ItemKind;
+import org.hito.council.item.Paper;
+import org.hito.council.item.Question;
+import org.hito.council.round.OpenItem;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.Sha256;
+import org.hito.platform.StateMoved;
+import org.hito.workflow.task.DoneStep;
+import org.hito.workflow.task.StepAnswers;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Puts a request to the council, with a frozen copy of its answers. The requester and the directors do not vote. */
+@Component
+public class PutRequest implements ComposedTitles {
+
+    private static final String PAPER = "requests.item.paper";
+    private static final int MAX_LINES = 10;
+    private static final int MAX_LINE_LENGTH = 400;
+
+    private final StepAnswers answers;
+    private final RequestPapers papers;
+    private final OpenItem openItem;
+    private final Initiatives initiatives;
+    private final Bodies bodies;
+    private final MessageSource messages;
+    private final Clock clock;
+
+    PutRequest(StepAnswers answers, RequestPapers papers, OpenItem openItem, Initiatives initiatives, Bodies bodies, MessageSource messages, Clock clock) {
+        this.answers = answers;
+        this.papers = papers;
+        this.openItem = openItem;
+        this.initiatives = initiatives;
+        this.bodies = bodies;
+        this.messages = messages;
+        this.clock = clock;
+    }
+
+    /** Returns the id of the council's item. */
+    public UUID execute(Request request, String question) {
+        UUID council = Optional.ofNullable(initiatives.get(request.initiative()).body())
+                .or(bodies::communityCouncil)
+                .filter(bodies::canDecide)
+                .orElseThrow(() -> new StateMoved("problem.request-no-council"));
+        List<DoneStep> steps = answers.about(request.id().toString());
+        String content = papers.write(steps);
+        int number = papers.of(request.id()).size() + 1;
+        UUID item = openItem.execute(new Question(
+                council,
+                ItemKind.STRATEGIC,
+                request.initiative(),
+                null,
+                number,
+                request.title(),
+                summary(question, steps.get(0)),
+                List.of(new Paper(text(PAPER, request.reference()), RequestPaper.path(request.id(), number), Sha256.hex(content))),
+                List.of(),
+                request.requester()));
+        papers.add(request, new RequestPaper(request.id(), number, item, content, clock.instant().truncatedTo(ChronoUnit.MICROS)));
+        return item;
+    }
+
+    /** The question, and the short answers of the start form. Longer ones are in the document. */
+    private static String summary(String question, DoneStep startForm) {
+        // Each stays one line, so that typed text cannot pass for a line that Hito wrote.
+        return Stream.concat(Stream.of(question), startForm.lines().stream())
+                .filter(it -> it.length() <= MAX_LINE_LENGTH)
+                .limit(MAX_LINES)
+                .map(it -> it.replaceAll("\\s+", " "))
+                .collect(Collectors.joining("\n"));
+    }
+
+    @Override
+    public List<String> beginnings(Locale language) {
+        return List.of();
+    }
+
+    @Override
+    public List<String> frames(Locale language) {
+        return ComposedLines.of(messages, language, PAPER);
+    }
+
+    private String text(String key, Object... args) {
+        return messages.getMessage(key, args, LocaleContextHolder.getLocale());
+    }
+}

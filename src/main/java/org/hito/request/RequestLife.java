@@ -1,0 +1,102 @@
+package org.hito.request;
+
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Locale;
+import org.hito.initiative.InitiativeClosed;
+import org.hito.initiative.InitiativeHeld;
+import org.hito.initiative.InitiativeResumed;
+import org.hito.workflow.engine.DeployedForms;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.engine.StartableProcess;
+import org.hito.workflow.region.TaskAssignment;
+import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.TaskRow;
+import org.hito.workflow.task.TaskSubmitted;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** Keeps a request in step with its process and its initiative. */
+@Component
+class RequestLife {
+
+    /** The language in which models are drawn. */
+    static final Locale MODEL_LANGUAGE = Locale.forLanguageTag("es");
+
+    private final RequestTable table;
+    private final RequestVotes votes;
+    private final Processes processes;
+    private final Models models;
+    private final FormEntries entries;
+    private final DeployedForms forms;
+    private final Clock clock;
+
+    RequestLife(RequestTable table, RequestVotes votes, Processes processes, Models models, FormEntries entries, DeployedForms forms, Clock clock) {
+        this.table = table;
+        this.votes = votes;
+        this.processes = processes;
+        this.models = models;
+        this.entries = entries;
+        this.forms = forms;
+        this.clock = clock;
+    }
+
+    /** False if it was cancelled already. The row changes first, so that the end of the process is no outcome. */
+    boolean cancel(Request request, @Nullable String grounds) {
+        boolean cancelled = table.cancel(request.id(), grounds, now());
+        processes.end(request.type(), List.of(request.id().toString()));
+        return cancelled;
+    }
+
+    @EventListener
+    void on(StartableProcess.Ended event) {
+        String end = event.endEvent();
+        table.ofProcess(event.businessKey()).ifPresent(request -> {
+            String outcome = end == null ? "" : models.labelIn(request.definition(), end, MODEL_LANGUAGE);
+            if (table.end(request.id(), end, outcome, now())) {
+                // Another branch may have ended the process while the council was still voting.
+                votes.withdraw(request, outcome);
+            }
+        });
+    }
+
+    /** A request that was sent back is named after its corrected start form. */
+    @EventListener
+    void on(TaskSubmitted event) {
+        TaskRow task = event.task();
+        if (TaskAssignment.isOwn(task.process())) {
+            table.ofProcess(task.businessKey()).ifPresent(request -> rename(request, task));
+        }
+    }
+
+    private void rename(Request request, TaskRow task) {
+        if (entries.about(task.businessKey()).get(0).form().equals(task.form())) {
+            entries.ofTask(task.id())
+                    .flatMap(it -> RequestSubject.of(forms.in(it.deployment(), it.form()).schema(), it.data()))
+                    .ifPresent(it -> table.changeSubject(request.id(), it));
+        }
+    }
+
+    @EventListener
+    void on(InitiativeClosed event) {
+        table.openIn(event.initiative()).forEach(it -> cancel(it, null));
+    }
+
+    @EventListener
+    void on(InitiativeHeld event) {
+        table.openIn(event.initiative()).forEach(it -> processes.suspendBelow(it.type(), it.id().toString()));
+    }
+
+    @EventListener
+    void on(InitiativeResumed event) {
+        table.openIn(event.initiative()).forEach(it -> processes.activateBelow(it.type(), it.id().toString()));
+    }
+
+    private Instant now() {
+        return clock.instant().truncatedTo(ChronoUnit.MICROS);
+    }
+}

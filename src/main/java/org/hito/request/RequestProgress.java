@@ -1,0 +1,81 @@
+package org.hito.request;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.task.AudienceMembers;
+import org.hito.workflow.task.InboxTasks;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.TaskNames;
+import org.hito.workflow.task.TaskRow;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Where a request is in its diagram, and whom it waits for. */
+@Component
+public class RequestProgress {
+
+    /**
+     * An open task.
+     *
+     * @param holders the names of those who may do it; empty if nobody may
+     * @param mine whether the current user may do it
+     */
+    public record Waiting(String task, String name, List<String> holders, @Nullable Instant due, boolean mine) {}
+
+    /** The process instance, and the flows that it has taken. */
+    public record Progress(Processes.ProcessNode node, List<String> flows, List<Waiting> waiting) {}
+
+    private final Processes processes;
+    private final Models models;
+    private final InboxTasks inbox;
+    private final MyTasks myTasks;
+    private final TaskNames names;
+    private final AudienceMembers members;
+    private final People people;
+
+    RequestProgress(Processes processes, Models models, InboxTasks inbox, MyTasks myTasks, TaskNames names, AudienceMembers members, People people) {
+        this.processes = processes;
+        this.models = models;
+        this.inbox = inbox;
+        this.myTasks = myTasks;
+        this.names = names;
+        this.members = members;
+        this.people = people;
+    }
+
+    /** For those who {@linkplain Requests#follows follow} the request. */
+    public Progress of(Request request) {
+        String key = request.id().toString();
+        Processes.ProcessNode node = processes.node(request.type(), key).orElseThrow();
+        List<TaskRow> open = inbox.openIn(request.initiative()).stream()
+                .filter(it -> it.businessKey().equals(key))
+                .toList();
+        List<String> ids = open.stream().map(TaskRow::id).toList();
+        Map<String, List<String>> audiences = inbox.audiences(ids);
+        Set<String> mine = myTasks.doable(ids);
+        return new Progress(
+                node,
+                models.flowsWalked(node),
+                open.stream()
+                        .map(it -> new Waiting(
+                                it.id(),
+                                names.of(it),
+                                holders(it, audiences.getOrDefault(it.id(), List.of())),
+                                it.due(),
+                                mine.contains(it.id())))
+                        .toList());
+    }
+
+    private List<String> holders(TaskRow task, List<String> audience) {
+        return people.all(task.assignee() == null ? members.of(audience) : Set.of(task.assignee())).values().stream()
+                .map(PersonView::displayName)
+                .sorted()
+                .toList();
+    }
+}

@@ -1,0 +1,111 @@
+package org.hito.request;
+
+import java.util.List;
+import java.util.Set;
+import org.hito.audit.Comparison;
+import org.hito.audit.record.LiveTable;
+import org.hito.audit.record.PublishedEvents;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.RetentionClass;
+import org.hito.audit.record.Searchable;
+import org.hito.audit.record.TrailedRows;
+import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.SectionPage;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
+
+/** Declares requests, and the documents in which they were put to the council. */
+@Component
+class RequestRecords implements RecordDeclaration {
+
+    static final String STARTED = "request.started";
+    static final String REVISED = "request.revised";
+    static final String ENDED = "request.ended";
+    static final String CANCELLED = "request.cancelled";
+    static final String PUT_TO_COUNCIL = "request.put-to-council";
+
+    /** The audit field {@code request} already names a request for an opinion. */
+    static final String ID = "requestId";
+
+    static final RecordType<Request> TYPE = RecordType.simple("request", "request", Request::initiative)
+            .readableBy(ReadRule.TEAM)
+            .page("/requests/{id}")
+            .listedOn("/initiatives/{id}/requests")
+            .titledBy("reference")
+            .searchable(Searchable.of("request", "request it", "it.subject", "/requests/{it.id}")
+                    .matching("it.reference || ' ' || it.name || ' ' || it.subject")
+                    .noting("it.reference || ' · ' || it.name"))
+            .liveTable(LiveTable.of("requests", "request it", "/requests/{it.id}")
+                    .initiative("it.initiative")
+                    .text("reference", "it.reference")
+                    .text("type", "it.type")
+                    .text("typeName", "it.name")
+                    .text("subject", "it.subject")
+                    .person("requester", "it.requester")
+                    .time("startedAt", "it.started_at")
+                    .code("status", "it.status", "status", RequestStatus.values())
+                    .text("outcome", "it.outcome")
+                    .time("endedAt", "it.ended_at"))
+            .events(STARTED, REVISED, ENDED, CANCELLED)
+            .with(PublishedEvents.of("request", "/requests/{request}", "request=" + ID)
+                    .on("started", STARTED)
+                    .on("ended", ENDED)
+                    .on("cancelled", CANCELLED))
+            .identifiedBy(ID, Request::id)
+            .audited("reference", "reference", Request::reference)
+            .audited("requestType", "type", Request::type)
+            .audited("requestModel", "definition", Request::definition)
+            .audited("requestName", "name", Request::name)
+            .audited("requestSubject", "subject", Request::subject)
+            .audited("requester", "requester", Request::requester)
+            .audited("requestedAt", "started_at", Request::startedAt)
+            .audited("requestStatus", "status", Request::status)
+            .audited("requestEndEvent", "end_event", Request::endEvent)
+            .audited("requestOutcome", "outcome", Request::outcome)
+            .audited("endedAt", "ended_at", Request::endedAt)
+            .audited("grounds", "grounds", Request::grounds);
+
+    private final Requests requests;
+    private final TrailedRows rows;
+
+    RequestRecords(Requests requests, TrailedRows rows) {
+        this.requests = requests;
+        this.rows = rows;
+    }
+
+    @Bean
+    static SectionPage requestsSectionPage() {
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 72, "requests.title", "/requests")
+                .when(SectionPage.Reader::seesWork);
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(
+                TYPE.linkedBy(ID, 150, requests::visible),
+                RecordType.of("request-paper", "request_paper")
+                        .readableBy(ReadRule.UNLESS_RECUSED)
+                        .events(PUT_TO_COUNCIL)
+                        .retainedAs(RetentionClass.DECISIONS)
+                        .comparedBy(() -> List.of(papers())));
+    }
+
+    private Comparison papers() {
+        return new Comparison(
+                "request-paper",
+                Set.of(PUT_TO_COUNCIL),
+                List.of(ID, "item"),
+                List.of("number", "submittedAt", "sha256"),
+                Comparison.Match.EACH,
+                rows.of(
+                        "/requests/{id}",
+                        ID,
+                        """
+                        SELECT p.request AS "requestId", r.initiative, p.item, p.number, p.at AS "submittedAt",
+                               encode(sha256(convert_to(p.content, 'UTF8')), 'hex') AS sha256
+                        FROM request_paper p JOIN request r ON r.id = p.request
+                        """));
+    }
+}

@@ -1,0 +1,32 @@
+package org.hito.request;
+
+import java.util.Optional;
+import org.hito.form.FormField;
+import org.hito.form.FormSchema;
+import tools.jackson.databind.node.ObjectNode;
+
+/** Names a request after the first text of its start form. */
+final class RequestSubject {
+
+    private static final int MAX_LENGTH = 120;
+
+    private RequestSubject() {}
+
+    /** A text with a pattern, such as a mail address, says nothing about the matter and is left out. */
+    static Optional<String> of(FormSchema form, ObjectNode answers) {
+        return FormField.flatten(form.fields()).stream()
+                .filter(it -> it.type().isText() && it.validation().pattern() == null)
+                .map(it -> answers.path(it.key()).asString("").replaceAll("\\s+", " ").strip())
+                .filter(it -> !it.isEmpty())
+                .findFirst()
+                .map(RequestSubject::shortened);
+    }
+
+    private static String shortened(String text) {
+        if (text.length() <= MAX_LENGTH) {
+            return text;
+        }
+        int space = text.lastIndexOf(' ', MAX_LENGTH - 1);
+        return text.substring(0, space > 0 ? space : text.offsetByCodePoints(MAX_LENGTH, -1)) + "…";
+    }
+}

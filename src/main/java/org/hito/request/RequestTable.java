@@ -1,0 +1,138 @@
+package org.hito.request;
+
+import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.audit.Trail;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Ids;
+import org.hito.platform.Rows;
+import org.hito.platform.list.SortKey;
+import org.hito.platform.list.SqlSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** Stores requests, and logs every change. Callers check who may read them. */
+@Component
+public class RequestTable {
+
+    private static final Rows<Request> ROW = Rows.of(Request.class);
+
+    private final JdbcClient jdbc;
+    private final Trail trail;
+    private final CommunityCalendar calendar;
+
+    RequestTable(JdbcClient jdbc, Trail trail, CommunityCalendar calendar) {
+        this.jdbc = jdbc;
+        this.trail = trail;
+        this.calendar = calendar;
+    }
+
+    public Optional<Request> find(UUID id) {
+        return jdbc.sql("SELECT * FROM request WHERE id = ?").param(id).query(ROW).optional();
+    }
+
+    /** The request whose process has this business key. */
+    public Optional<Request> ofProcess(@Nullable String businessKey) {
+        return Optional.ofNullable(businessKey).flatMap(Ids::find).flatMap(this::find);
+    }
+
+    public List<Request> all(Collection<UUID> ids) {
+        return jdbc.sql("SELECT * FROM request WHERE id = ANY (?)")
+                .param(ids.toArray(UUID[]::new))
+                .query(ROW)
+                .list();
+    }
+
+    List<Request> openIn(UUID initiative) {
+        return jdbc.sql("SELECT * FROM request WHERE initiative = ? AND status = 'OPEN' ORDER BY started_at, id")
+                .param(initiative)
+                .query(ROW)
+                .list();
+    }
+
+    SqlSource<Request> of(UUID initiative) {
+        return SqlSource.of(jdbc, "SELECT * FROM request WHERE initiative = :initiative", ROW)
+                .param("initiative", initiative)
+                .descending(SortKey.time("started_at"));
+    }
+
+    /** The next number of the year. A lock instead of a sequence, so that a rejected form leaves no gap. */
+    String nextReference() {
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('request.reference'))").query().singleRow();
+        String prefix = "SOL-" + calendar.today().getYear() + "-";
+        int last = jdbc.sql(
+                        """
+                        SELECT coalesce(max(CAST(split_part(reference, '-', 3) AS integer)), 0)
+                        FROM request WHERE starts_with(reference, ?)
+                        """)
+                .param(prefix)
+                .query(Integer.class)
+                .single();
+        return prefix + String.format(Locale.ROOT, "%03d", last + 1);
+    }
+
+    void add(Request request) {
+        jdbc.sql(
+                        """
+                        INSERT INTO request (id, initiative, reference, type, definition, name, subject, requester,
+                                             started_at, status)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, 'OPEN')
+                        """)
+                .params(
+                        request.id(),
+                        request.initiative(),
+                        request.reference(),
+                        request.type(),
+                        request.definition(),
+                        request.name(),
+                        request.subject(),
+                        request.requester(),
+                        Timestamp.from(request.startedAt()))
+                .update();
+        trail.record(RequestRecords.TYPE.entry(RequestRecords.STARTED, request));
+    }
+
+    void changeSubject(UUID id, String subject) {
+        change(
+                RequestRecords.REVISED,
+                jdbc.sql("UPDATE request SET subject = :subject WHERE id = :id AND subject <> :subject RETURNING *")
+                        .param("id", id)
+                        .param("subject", subject));
+    }
+
+    /** False if the request is no longer open. */
+    boolean end(UUID id, @Nullable String endEvent, String outcome, Instant at) {
+        return change(
+                RequestRecords.ENDED,
+                jdbc.sql(
+                                """
+                                UPDATE request SET status = 'ENDED', end_event = ?, outcome = ?, ended_at = ?
+                                WHERE id = ? AND status = 'OPEN' RETURNING *
+                                """)
+                        .params(endEvent, outcome, Timestamp.from(at), id));
+    }
+
+    /** False if the request was cancelled already. */
+    boolean cancel(UUID id, @Nullable String grounds, Instant at) {
+        return change(
+                RequestRecords.CANCELLED,
+                jdbc.sql(
+                                """
+                                UPDATE request SET status = 'CANCELLED', grounds = ?, ended_at = ?
+                                WHERE id = ? AND status <> 'CANCELLED' RETURNING *
+                                """)
+                        .params(grounds, Timestamp.from(at), id));
+    }
+
+    private boolean change(String event, JdbcClient.StatementSpec update) {
+        Optional<Request> changed = update.query(ROW).optional();
+        changed.ifPresent(it -> trail.record(RequestRecords.TYPE.entry(event, it)));
+        return changed.isPresent();
+    }
+}

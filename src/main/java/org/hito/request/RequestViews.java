@@ -1,0 +1,141 @@
+package org.hito.request;
+
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.hito.command.ApiView;
+import org.hito.command.Commands;
+import org.hito.council.round.RoundStatus;
+import org.hito.council.rule.Outcome;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.platform.NotFound;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.task.DoneStep;
+import org.hito.workflow.task.StepAnswers;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Shows requests to the current user. The council reads only what was put to it. */
+@Component
+public class RequestViews implements ApiView<Request, RequestViews.RequestDetail> {
+
+    /**
+     * A request in a list.
+     *
+     * @param type the id of the process
+     * @param name of the process, in the user's language
+     * @param outcome the name of the end event that was reached, as the model words it
+     * @param outcomeLabel the same in the user's language
+     */
+    public record RequestSummary(
+            UUID id,
+            String reference,
+            UUID initiative,
+            String type,
+            String name,
+            String subject,
+            UUID requester,
+            String requesterName,
+            Instant startedAt,
+            RequestStatus status,
+            @Nullable String outcome,
+            @Nullable String outcomeLabel,
+            @Nullable Instant endedAt) {}
+
+    /**
+     * A vote of the council.
+     *
+     * @param round null if the user may not open it
+     * @param paper the page with the answers as the council received them
+     * @param decision null until the council has decided
+     */
+    public record RequestVote(int number, @Nullable UUID round, String paper, RoundStatus status, @Nullable Outcome decision) {}
+
+    /**
+     * A request with its steps.
+     *
+     * @param grounds why it was cancelled
+     * @param steps the latest answers to each form
+     */
+    public record RequestDetail(
+            @JsonUnwrapped RequestSummary summary,
+            @Nullable String grounds,
+            List<DoneStep> steps,
+            List<RequestVote> votes,
+            List<String> may) {}
+
+    private final Requests requests;
+    private final StepAnswers answers;
+    private final RequestPapers papers;
+    private final RequestVotes votes;
+    private final Models models;
+    private final People people;
+    private final Commands commands;
+
+    RequestViews(Requests requests, StepAnswers answers, RequestPapers papers, RequestVotes votes, Models models, People people, Commands commands) {
+        this.requests = requests;
+        this.answers = answers;
+        this.papers = papers;
+        this.votes = votes;
+        this.models = models;
+        this.people = people;
+        this.commands = commands;
+    }
+
+    public List<RequestSummary> summaries(List<Request> found) {
+        Locale locale = LocaleContextHolder.getLocale();
+        Map<UUID, PersonView> requesters = people.all(found.stream().map(Request::requester).toList());
+        return found.stream()
+                .map(it -> new RequestSummary(
+                        it.id(),
+                        it.reference(),
+                        it.initiative(),
+                        it.type(),
+                        models.labelIn(it.definition(), it.type(), locale),
+                        it.subject(),
+                        it.requester(),
+                        Objects.requireNonNull(requesters.get(it.requester())).displayName(),
+                        it.startedAt(),
+                        it.status(),
+                        it.outcome(),
+                        it.endEvent() == null ? null : models.labelIn(it.definition(), it.endEvent(), locale),
+                        it.endedAt()))
+                .toList();
+    }
+
+    @Override
+    public RequestDetail view(Request request) {
+        boolean follows = requests.follows(request);
+        List<RequestVotes.Vote> shown = follows ? votes.of(request.id()) : votes.readable(request.id());
+        return new RequestDetail(
+                summaries(List.of(request)).get(0),
+                request.grounds(),
+                follows ? answers.about(request.id().toString()) : papers.steps(shown.get(shown.size() - 1).paper()),
+                shown.stream()
+                        .map(it -> new RequestVote(
+                                it.paper().number(),
+                                votes.isReadable(it) ? it.round().id() : null,
+                                it.paper().path(),
+                                it.round().end().status(),
+                                it.round().end().outcome()))
+                        .toList(),
+                commands.may(request));
+    }
+
+    /** The answers as the council received them for one vote. */
+    public List<DoneStep> paper(Request request, String number) {
+        return (requests.follows(request) ? votes.of(request.id()) : votes.readable(request.id()))
+                .stream()
+                .map(RequestVotes.Vote::paper)
+                .filter(it -> String.valueOf(it.number()).equals(number))
+                .findFirst()
+                .map(papers::steps)
+                .orElseThrow(() -> new NotFound(Requests.NOT_FOUND));
+    }
+}

@@ -1,0 +1,76 @@
+package org.hito.request;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.council.round.Round;
+import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundsOfInitiative;
+import org.hito.document.DocumentView;
+import org.hito.document.ReadGrant;
+import org.hito.platform.Permission;
+import org.hito.platform.StateMoved;
+import org.springframework.stereotype.Component;
+
+/** The votes of the council on a request, and who may read what it was shown. */
+@Component
+class RequestVotes implements ReadGrant {
+
+    /** A document, and the latest round of the vote on it. */
+    record Vote(RequestPaper paper, Round round) {}
+
+    private final RequestPapers papers;
+    private final RoundList rounds;
+    private final RoundAccess access;
+    private final RoundsOfInitiative openRounds;
+
+    RequestVotes(RequestPapers papers, RoundList rounds, RoundAccess access, RoundsOfInitiative openRounds) {
+        this.papers = papers;
+        this.rounds = rounds;
+        this.access = access;
+        this.openRounds = openRounds;
+    }
+
+    /** Oldest first. Callers check who may read them. */
+    List<Vote> of(UUID request) {
+        return papers.of(request).stream().map(this::vote).toList();
+    }
+
+    /** Those that the current user sees and is not recused from. */
+    List<Vote> readable(UUID request) {
+        return of(request).stream().filter(this::isReadable).toList();
+    }
+
+    boolean isReadable(Vote vote) {
+        return access.sees(vote.round()) && access.papersOpen(vote.paper().item());
+    }
+
+    @Override
+    public boolean mayRead(DocumentView document) {
+        return papers.with(document).stream().map(this::vote).anyMatch(this::isReadable);
+    }
+
+    /** A decision of the council on an ended request stands, and an item that a session has taken up stays there. */
+    Permission allowsCancelling(Request request) {
+        List<Round> last = of(request.id()).stream().map(Vote::round).toList();
+        return Permission.granted()
+                .unless(
+                        request.status() == RequestStatus.ENDED
+                                && last.stream().anyMatch(it -> it.end().outcome() != null),
+                        () -> new StateMoved("problem.request-decided"))
+                .unless(
+                        last.stream().anyMatch(it -> it.held() || (it.open() && it.call().inSession())),
+                        () -> new StateMoved("problem.request-in-session"));
+    }
+
+    /** Ends the open votes without a decision. Ballots that were cast stay on record. */
+    void withdraw(Request request, String grounds) {
+        of(request.id()).stream()
+                .filter(it -> it.round().open())
+                .forEach(it -> openRounds.takeBack(it.paper().item(), grounds));
+    }
+
+    private Vote vote(RequestPaper paper) {
+        return new Vote(paper, rounds.last(paper.item()).orElseThrow());
+    }
+}

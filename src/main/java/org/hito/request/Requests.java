@@ -1,0 +1,74 @@
+package org.hito.request;
+
+import java.util.UUID;
+import org.hito.command.SubjectLoader;
+import org.hito.command.Target;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Ids;
+import org.hito.platform.NotFound;
+import org.hito.platform.list.SqlSource;
+import org.hito.platform.past.Past;
+import org.hito.workflow.task.MyTasks;
+import org.springframework.stereotype.Component;
+
+/** Loads requests for the current user. For anybody who may not read a request, it does not exist. */
+@Component
+public class Requests implements SubjectLoader<Request> {
+
+    static final String NOT_FOUND = "problem.request-not-found";
+
+    private final RequestTable table;
+    private final RequestVotes votes;
+    private final InitiativeAccess access;
+    private final TeamAccess team;
+    private final MyTasks tasks;
+    private final Past past;
+
+    Requests(RequestTable table, RequestVotes votes, InitiativeAccess access, TeamAccess team, MyTasks tasks, Past past) {
+        this.table = table;
+        this.votes = votes;
+        this.access = access;
+        this.team = team;
+        this.tasks = tasks;
+        this.past = past;
+    }
+
+    /** For those who follow the request, and for the council once it has been asked. */
+    public Request visible(UUID id) {
+        return past.there("request", id, () -> table.find(id)
+                .filter(it -> follows(it) || !votes.readable(id).isEmpty())
+                .orElseThrow(() -> new NotFound(NOT_FOUND)));
+    }
+
+    public Request visible(String id) {
+        return visible(Ids.of(id, NOT_FOUND));
+    }
+
+    /** Whether the current user reads all its steps: as a team member, an auditor or the holder of an open task. */
+    public boolean follows(Request request) {
+        return team.readsConfidential(request.initiative())
+                || !tasks.about(request.id().toString()).isEmpty();
+    }
+
+    /** For the team and auditors. */
+    public SqlSource<Request> of(UUID initiative) {
+        return table.of(access.atWork(initiative).id());
+    }
+
+    /** Takes no lock. A round must be locked before its request, as it is for the deciding ballot. */
+    @Override
+    public Request find(Target target) {
+        return visible(target.id(NOT_FOUND));
+    }
+
+    @Override
+    public String page(Request request) {
+        return request.path();
+    }
+
+    @Override
+    public String title(Request request) {
+        return request.title();
+    }
+}

@@ -1,0 +1,24 @@
+/** Runs a chamber's own processes, such as the approval of a sponsorship. Each run is a request of one initiative. */
+@ApplicationModule(
+        allowedDependencies = {
+            "audit",
+            "audit :: *",
+            "command",
+            "council :: *",
+            "document",
+            "form",
+            "identity",
+            "initiative",
+            "platform",
+            "workflow :: *"
+        })
+@Tables(owned = {"request", "request_*"})
+@ApiTag(ApiSubject.REQUESTS)
+@NullMarked
+package org.hito.request;
+
+import org.hito.platform.Tables;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

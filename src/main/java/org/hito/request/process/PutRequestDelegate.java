@@ -1,0 +1,35 @@
+package org.hito.request.process;
+
+import org.camunda.bpm.engine.delegate.DelegateExecution;
+import org.camunda.bpm.engine.delegate.JavaDelegate;
+import org.hito.request.PutRequest;
+import org.hito.request.Request;
+import org.hito.request.RequestTable;
+import org.hito.workflow.engine.Models;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Asks the council the question that the calling request has drawn: the name of its call activity. */
+@Component
+class PutRequestDelegate implements JavaDelegate {
+
+    private final RequestTable requests;
+    private final PutRequest putRequest;
+    private final Models models;
+
+    PutRequestDelegate(RequestTable requests, PutRequest putRequest, Models models) {
+        this.requests = requests;
+        this.putRequest = putRequest;
+        this.models = models;
+    }
+
+    @Override
+    public void execute(DelegateExecution execution) {
+        DelegateExecution call = execution.getProcessInstance().getSuperExecution();
+        Request request = requests.ofProcess(call.getProcessBusinessKey()).orElseThrow();
+        String question = models.labelIn(
+                call.getProcessDefinitionId(), call.getCurrentActivityId(), LocaleContextHolder.getLocale());
+        execution.setVariable("itemId", putRequest.execute(request, question).toString());
+        execution.setVariable("initiativeId", request.initiative().toString());
+    }
+}

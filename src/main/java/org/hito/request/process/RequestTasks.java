@@ -1,0 +1,84 @@
+package org.hito.request.process;
+
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.initiative.TeamRole;
+import org.hito.platform.WorkingDays;
+import org.hito.request.Request;
+import org.hito.request.RequestTable;
+import org.hito.workflow.region.TaskAssignment;
+import org.hito.workflow.task.TaskAside;
+import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.TaskScope;
+import org.hito.workflow.task.TaskScopes;
+import org.hito.workflow.task.TaskSubjects;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** The tasks of a request belong to its initiative, are named after it, and link to its page. */
+@Component
+class RequestTasks implements TaskScopes, TaskSubjects, TaskAside {
+
+    /** Working days for a step whose model sets no due date. */
+    private static final int TERM = 5;
+
+    private final RequestTable requests;
+    private final WorkingDays days;
+    private final MessageSource messages;
+    private final Clock clock;
+
+    RequestTasks(RequestTable requests, WorkingDays days, MessageSource messages, Clock clock) {
+        this.requests = requests;
+        this.days = days;
+        this.messages = messages;
+        this.clock = clock;
+    }
+
+    @Override
+    public Set<String> processes() {
+        return Set.of();
+    }
+
+    @Override
+    public boolean handlesOwnProcess(String businessKey) {
+        return requests.ofProcess(businessKey).isPresent();
+    }
+
+    @Override
+    public TaskScope scope(String process, String businessKey) {
+        Request request = requests.ofProcess(businessKey).orElseThrow();
+        Map<String, UUID> holders = Arrays.stream(TeamRole.values())
+                .collect(Collectors.toMap(TeamRole::modelName, role -> request.initiative()));
+        return new TaskScope(
+                request.initiative(), null, days.endOfWorkingDay(TERM, clock.instant()), holders, Map.of(), request.requester());
+    }
+
+    @Override
+    public boolean covers(String process) {
+        return TaskAssignment.isOwn(process);
+    }
+
+    @Override
+    public Map<String, String> subjects(Collection<String> businessKeys) {
+        return TaskSubjects.byKey(
+                businessKeys, ids -> requests.all(ids).stream().collect(Collectors.toMap(Request::id, Request::title)));
+    }
+
+    @Override
+    public List<Section> beside(TaskFacts task) {
+        if (!covers(task.process())) {
+            return List.of();
+        }
+        String heading = messages.getMessage("audit.record.request", null, LocaleContextHolder.getLocale());
+        return requests.ofProcess(task.businessKey()).stream()
+                .map(it -> new Section(heading, true, List.of(new Line(it.title(), null, it.path()))))
+                .toList();
+    }
+}

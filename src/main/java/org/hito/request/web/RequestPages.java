@@ -1,0 +1,86 @@
+package org.hito.request.web;
+
+import java.util.UUID;
+import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.Initiatives;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Ids;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
+import org.hito.request.Request;
+import org.hito.request.RequestProgress;
+import org.hito.request.RequestStatus;
+import org.hito.request.RequestTypes;
+import org.hito.request.RequestViews;
+import org.hito.request.RequestViews.RequestSummary;
+import org.hito.request.Requests;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+
+/** The requests of an initiative, the page of one request, and what the council received. */
+@Controller
+class RequestPages {
+
+    private final Requests requests;
+    private final RequestTypes types;
+    private final RequestViews views;
+    private final RequestProgress progress;
+    private final InitiativeFrames frames;
+    private final Initiatives initiatives;
+    private final TeamAccess team;
+    private final Lists lists;
+
+    RequestPages(Requests requests, RequestTypes types, RequestViews views, RequestProgress progress, InitiativeFrames frames, Initiatives initiatives, TeamAccess team, Lists lists) {
+        this.requests = requests;
+        this.types = types;
+        this.views = views;
+        this.progress = progress;
+        this.frames = frames;
+        this.initiatives = initiatives;
+        this.team = team;
+        this.lists = lists;
+    }
+
+    @GetMapping("/initiatives/{id}/requests")
+    String all(@PathVariable String id, Model model) {
+        UUID initiative = Ids.ofInitiative(id);
+        RecordList<RequestSummary> list = lists.of("requests", requests.of(initiative).with(views::summaries));
+        Column<RequestSummary> subject = list.text("request-subject", RequestSummary::subject)
+                .sql("subject")
+                .searched()
+                .link(it -> "/requests/" + it.id());
+        list.text("reference", RequestSummary::reference).sql("reference").searched().below(subject);
+        list.text("request-type", RequestSummary::name).sql("name").searched();
+        list.text("requester", RequestSummary::requesterName);
+        list.time("date", RequestSummary::startedAt).sql("started_at").filter();
+        Column<RequestSummary> status = list.status("status", RequestStatus.class, RequestSummary::status)
+                .sql("status")
+                .filter();
+        list.text("outcome", RequestSummary::outcomeLabel).below(status);
+        list.empty("requests.none").addTo(model);
+        model.addAttribute("initiative", frames.of(initiative));
+        model.addAttribute("types", types.mineIn(initiative));
+        return "request/list";
+    }
+
+    @GetMapping("/requests/{id}")
+    String one(@PathVariable String id, Model model) {
+        Request request = requests.visible(id);
+        model.addAttribute("it", views.view(request));
+        model.addAttribute("progress", requests.follows(request) ? progress.of(request) : null);
+        model.addAttribute("initiativeName", initiatives.get(request.initiative()).name());
+        model.addAttribute("listed", team.readsConfidential(request.initiative()));
+        return "request/request";
+    }
+
+    @GetMapping("/requests/{id}/papers/{number}")
+    String paper(@PathVariable String id, @PathVariable String number, Model model) {
+        Request request = requests.visible(id);
+        model.addAttribute("steps", views.paper(request, number));
+        model.addAttribute("it", request);
+        return "request/paper";
+    }
+}

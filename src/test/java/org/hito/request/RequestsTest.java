@@ -1,0 +1,306 @@
+package org.hito.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.council.round.Round;
+import org.hito.council.rule.Vote;
+import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.testing.Answer;
+import org.hito.testing.ReleaseTestBase;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Requests through their routes, with the request type of the demonstration. */
+class RequestsTest extends ReleaseTestBase {
+
+    private static final String MODEL = "bpmn/requests/trip.bpmn";
+    private static final int SMALL = 900_000;
+    private static final int LARGE = 40_000_000;
+    private static final JsonMapper JSON = JsonMapper.shared();
+
+    @Autowired
+    JdbcClient jdbc;
+
+    private Stage stage;
+    private UUID professional;
+
+    /** Keeps the release between tests, because each activation takes seconds. */
+    @Override
+    @BeforeEach
+    protected void restoreStandardRelease() {
+        if (!releases.ownFiles(releases.active().id()).containsKey("forms/requests/ask-trip.form")) {
+            activate(trip());
+        }
+        stage = creation.registered();
+        professional = join("PROFESSIONAL");
+    }
+
+    @Test
+    void aRequestIsSentBackCorrectedAndApproved() {
+        JsonNode type = read(professional, "/api/request-types").path("items").get(0);
+        assertThat(type.path("type").asString()).isEqualTo("trip");
+        assertThat(type.path("schema").path("id").asString()).isEqualTo("ask-trip");
+        JsonNode started = start(201, professional, SMALL);
+        String path = "/requests/" + started.path("id").asString();
+        assertThat(started.path("reference").asString()).matches("SOL-\\d{4}-\\d{3}");
+        assertThat(started.path("status").asString()).isEqualTo("OPEN");
+        assertThat(task(stage.director(), "review-trip").orElseThrow().path("subject").asString())
+                .endsWith("Feria <b>grande</b>");
+
+        review(stage.director(), "BACK");
+        assertThat(task(stage.director(), "ask-trip")).isEmpty();
+        assertThat(page(professional, "/tasks/" + taskId(professional, "ask-trip"))).contains("Falta la agenda");
+        complete(professional, "ask-trip", Map.of("purpose", "Feria con agenda", "cost", SMALL));
+        review(stage.director(), "APPROVE");
+
+        JsonNode ended = read(professional, "/api" + path);
+        assertThat(ended.path("status").asString()).isEqualTo("ENDED");
+        assertThat(ended.path("outcome").asString()).isEqualTo("Aprobado");
+        assertThat(ended.path("subject").asString()).isEqualTo("Feria con agenda");
+        assertThat(page(professional, path)).contains("Aprobado", "data-diagram", "Feria con agenda");
+        assertThat(page(professional, list())).contains(started.path("reference").asString(), "Solicitar un viaje");
+        assertThat(read(professional, "/api/search?q=agenda").toString()).contains(path);
+        assertThat(read(professional, "/api/tables/requests").toString()).contains("Feria con agenda");
+        assertThat(read(professional, "/api/initiatives/" + stage.initiative() + "/history?limit=200").toString())
+                .contains("request.started", "request.revised", "request.ended", "Falta la agenda");
+    }
+
+    @Test
+    void theCouncilReadsWhatWasPutToItAndNothingBefore() {
+        String file = creation.upload(stage);
+        String path = "/requests/"
+                + send(201, professional, "/api/requests", body(Map.of("purpose", "Misión", "cost", LARGE, "quotes", List.of(file))))
+                        .path("id")
+                        .asString();
+        UUID chair = creation.chair(stage);
+        Answer.of(mvc, 404, get("/api" + path).with(as.person(chair)));
+        assertThat(read(chair, "/api/initiatives/" + stage.initiative() + "/history?limit=200").toString())
+                .doesNotContain("Misión");
+
+        review(stage.director(), "APPROVE");
+
+        Round round = creation.openRound(stage);
+        assertThat(round.item().text()).contains("¿Se aprueba este viaje?", "Misión");
+        assertThat(page(chair, round.item().papers().get(0).href())).contains("Misión", "Falta la agenda");
+        assertThat(page(chair, path)).doesNotContain("data-diagram");
+        Answer.bytes(mvc, 200, get("/documents/" + file).with(as.visitor(chair)));
+        creation.council(stage, Vote.APPROVE);
+        assertThat(read(chair, "/api" + path).path("outcome").asString()).isEqualTo("Aprobado");
+        assertThat(page(professional, path)).contains("/rounds/" + round.id());
+        Answer.bytes(mvc, 200, get("/api/rounds/" + round.id() + "/proof.zip").with(as.person(chair)));
+        send(409, professional, "/api" + path + "/cancel", Map.of("grounds", "Ya no"));
+        send(409, chair, "/api/rounds/" + round.id() + "/reopen", Map.of("grounds", "Otra vez"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = Vote.class, names = {"RETURN", "REJECT"})
+    void withoutApprovalTheRequestIsDenied(Vote vote) {
+        String id = start(201, professional, LARGE).path("id").asString();
+        review(stage.director(), "APPROVE");
+
+        creation.council(stage, vote);
+
+        assertThat(read(professional, "/api/requests/" + id).path("outcome").asString()).isEqualTo("Negado");
+    }
+
+    @Test
+    void nobodyReviewsTheirOwnRequest() {
+        String id = start(201, stage.director(), SMALL).path("id").asString();
+        UUID chair = creation.chair(stage);
+
+        assertThat(task(stage.director(), "review-trip")).isEmpty();
+        String review = taskId(chair, "review-trip");
+        send(404, stage.director(), "/api/tasks/" + review + "/complete", Map.of("data", Map.of("verdict", "APPROVE", "reasons", "Sí")));
+        assertThat(page(chair, "/requests/" + id)).contains("/tasks/" + review);
+        review(chair, "DENY");
+
+        Answer.of(mvc, 404, get("/api/requests/" + id).with(as.person(chair)));
+    }
+
+    @Test
+    void aRequesterWithASeatDoesNotVote() {
+        UUID member = creation.chair(stage);
+        jdbc.sql("INSERT INTO initiative_member (initiative, person, role, since) VALUES (?, ?, 'PROFESSIONAL', now())")
+                .params(stage.initiative(), member)
+                .update();
+        start(201, member, LARGE);
+
+        review(stage.director(), "APPROVE");
+
+        assertThat(creation.openRound(stage).roll())
+                .filteredOn(it -> member.equals(it.holder()))
+                .singleElement()
+                .matches(it -> !it.mayVote());
+    }
+
+    @Test
+    void cancellingEndsTheVoteAndItsTasks() {
+        String id = start(201, professional, LARGE).path("id").asString();
+        review(stage.director(), "APPROVE");
+        Round round = creation.openRound(stage);
+        String cancel = "/api/requests/" + id + "/cancel";
+
+        send(403, join("SECRETARY"), cancel, Map.of("grounds", "No es mía"));
+        send(422, professional, cancel, Map.of("grounds", " "));
+        JsonNode cancelled = send(200, professional, cancel, Map.of("grounds", "Se aplazó la feria"));
+
+        assertThat(cancelled.path("status").asString()).isEqualTo("CANCELLED");
+        assertThat(cancelled.path("outcome").isString()).isFalse();
+        assertThat(cancelled.path("votes").get(0).path("status").asString()).isEqualTo("WITHDRAWN");
+        assertThat(jdbc.sql("SELECT state FROM inbox_task WHERE business_key = ?")
+                        .param(round.item().id().toString())
+                        .query(String.class)
+                        .list())
+                .containsOnly("CANCELLED");
+        send(409, professional, cancel, Map.of("grounds", "Otra vez"));
+    }
+
+    @Test
+    void closingTheInitiativeCancelsItsRequests() {
+        String id = start(201, professional, LARGE).path("id").asString();
+        review(stage.director(), "APPROVE");
+
+        send(200, stage.director(), "/api/initiatives/" + stage.initiative() + "/withdraw", Map.of("grounds", "Sin empresas"));
+
+        assertThat(read(stage.director(), "/api/requests/" + id).path("status").asString()).isEqualTo("CANCELLED");
+        start(409, professional, SMALL);
+    }
+
+    @Test
+    void anOpenRequestFinishesOnItsOwnRelease() {
+        String id = start(201, professional, SMALL).path("id").asString();
+
+        activate(Map.of());
+
+        assertThat(read(professional, "/api/request-types").path("items")).isEmpty();
+        start(404, professional, SMALL);
+        review(stage.director(), "BACK");
+        complete(professional, "ask-trip", Map.of("purpose", "Feria", "cost", LARGE));
+        review(stage.director(), "APPROVE");
+        creation.council(stage, Vote.APPROVE);
+        assertThat(page(professional, "/requests/" + id)).contains("Aprobado");
+    }
+
+    @Test
+    void aRequestCanEndAtOnce() {
+        Map<String, String> files = trip();
+        files.put(
+                MODEL,
+                files.get(MODEL)
+                        .replace("sourceRef=\"StartEvent_Requested\" targetRef=\"UserTask_ReviewTrip\"", "sourceRef=\"StartEvent_Requested\" targetRef=\"Gateway_Limit\"")
+                        .replace("director,professional,secretary", "professional")
+                        .replaceAll("<bpmn:(incoming|outgoing)>.*?</bpmn:\\1>", ""));
+        activateUnchecked(files);
+        try {
+            start(403, stage.director(), SMALL);
+            assertThat(start(201, professional, SMALL).path("outcome").asString()).isEqualTo("Aprobado");
+        } finally {
+            activateUnchecked(trip());
+        }
+    }
+
+    @Test
+    void badInputAndStrangersAreRejected() {
+        UUID stranger = creation.registered().director();
+        String id = start(201, professional, SMALL).path("id").asString();
+
+        assertThat(start(422, professional, 0).toString()).contains("cost");
+        send(422, professional, "/api/requests", Map.of("type", "trip"));
+        start(404, stranger, SMALL);
+        start(403, creation.person("auditor", "AUDITOR"), SMALL);
+        Answer.of(mvc, 404, get("/api/requests/" + id).with(as.person(stranger)));
+        Answer.of(mvc, 404, get("/requests/" + id + "/papers/1").with(as.visitor(professional)));
+        assertThat(read(professional, "/api" + list()).path("items")).hasSize(1);
+    }
+
+    @Test
+    void theStartPageKeepsWhatWasTypedAfterAMistake() {
+        String form = list() + "/new/trip";
+        assertThat(page(professional, form)).contains("¿Para qué es el viaje?");
+
+        assertThat(Answer.of(mvc, 422, post(form).param("purpose", "Rueda de negocios").with(as.visitor(professional))))
+                .contains("Rueda de negocios");
+        Answer.of(mvc, 302, post(form).param("purpose", "Rueda de negocios").param("cost", "1.200.000").with(as.visitor(professional)));
+
+        assertThat(page(professional, list())).contains("Rueda de negocios");
+    }
+
+    private static Map<String, String> trip() {
+        Map<String, String> files = new HashMap<>();
+        for (String name : List.of(MODEL, "forms/requests/ask-trip.form", "forms/requests/review-trip.form", "i18n/forms_en.properties", "i18n/models_en.properties")) {
+            try {
+                files.put(name, new ClassPathResource("demo/release/" + name).getContentAsString(StandardCharsets.UTF_8));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return files;
+    }
+
+    private UUID join(String role) {
+        UUID person = creation.person("colleague", role);
+        send(201, stage.director(), "/api/initiatives/" + stage.initiative() + "/team", Map.of("person", "colleague-" + person, "role", role));
+        return person;
+    }
+
+    private String list() {
+        return "/initiatives/" + stage.initiative() + "/requests";
+    }
+
+    private JsonNode start(int status, UUID person, int cost) {
+        return send(status, person, "/api/requests", body(Map.of("purpose", "Feria <b>grande</b>", "cost", cost)));
+    }
+
+    private Map<String, Object> body(Map<String, Object> data) {
+        return Map.of("type", "trip", "initiative", stage.initiative(), "data", data);
+    }
+
+    private void review(UUID person, String verdict) {
+        complete(person, "review-trip", Map.of("verdict", verdict, "reasons", "Falta la agenda"));
+    }
+
+    private void complete(UUID person, String form, Map<String, Object> data) {
+        send(200, person, "/api/tasks/" + taskId(person, form) + "/complete", Map.of("data", data));
+    }
+
+    private String taskId(UUID person, String form) {
+        return task(person, form).orElseThrow().path("id").asString();
+    }
+
+    private Optional<JsonNode> task(UUID person, String form) {
+        return read(person, "/api/tasks?initiative=" + stage.initiative())
+                .path("items")
+                .valueStream()
+                .filter(it -> it.path("form").asString().equals(form))
+                .findFirst();
+    }
+
+    private JsonNode send(int status, UUID person, String path, Map<String, Object> body) {
+        return JSON.readTree(Answer.of(mvc, status, post(path).with(as.person(person)), JSON.writeValueAsString(body)));
+    }
+
+    private JsonNode read(UUID person, String path) {
+        return JSON.readTree(Answer.of(mvc, 200, get(path).with(as.person(person))));
+    }
+
+    private String page(UUID person, String path) {
+        return Answer.of(mvc, 200, get(path).with(as.visitor(person)));
+    }
+}
