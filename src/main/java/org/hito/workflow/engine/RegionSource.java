@@ -11,6 +11,7 @@ import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.region.RegionFolder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
@@ -29,11 +30,13 @@ class RegionSource {
     private final Deployments deployments;
     private final ManagementService management;
     private final ModelChecks checks;
+    private final ObjectProvider<InitialModels> initial;
 
-    RegionSource(Deployments deployments, ManagementService management, ModelChecks checks) {
+    RegionSource(Deployments deployments, ManagementService management, ModelChecks checks, ObjectProvider<InitialModels> initial) {
         this.deployments = deployments;
         this.management = management;
         this.checks = checks;
+        this.initial = initial;
     }
 
     /**
@@ -44,7 +47,7 @@ class RegionSource {
      */
     SortedMap<String, byte[]> choose(String setting) {
         SortedMap<String, byte[]> deployed =
-                deployments.latest().map(it -> deployments.ownFiles(it.id())).orElseGet(TreeMap::new);
+                deployments.latest().map(it -> deployments.ownFiles(it.id())).orElseGet(() -> initialFiles(setting));
         String applied = management.getProperties().get(APPLIED);
         if (setting.isEmpty()) {
             if (NONE.equals(applied)) {
@@ -65,6 +68,11 @@ class RegionSource {
                 .toList());
         management.setProperty(APPLIED, state);
         return folder;
+    }
+
+    private SortedMap<String, byte[]> initialFiles(String setting) {
+        InitialModels models = setting.isEmpty() ? initial.getIfAvailable() : null;
+        return models == null ? new TreeMap<>() : models.files();
     }
 
     private static SortedMap<String, byte[]> read(String path) {
