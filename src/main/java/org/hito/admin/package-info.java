@@ -3,22 +3,7 @@
  * about an incomplete setup.
  */
 @ApplicationModule(
-        allowedDependencies = {
-            "assessment",
-            "audit",
-            "audit :: *",
-            "command",
-            "document",
-            "document :: *",
-            "finance :: statement",
-            "identity",
-            "identity :: *",
-            "initiative",
-            "modelling",
-            "platform",
-            "workflow",
-            "workflow :: *"
-        })
+        allowedDependencies = {"assessment", "audit", "audit :: *", "command", "document", "document :: *", "finance :: statement", "form", "identity", "identity :: *", "initiative", "modelling", "platform", "workflow", "workflow :: *"})
 @Tables(owned = {"upkeep_*"})
 @ApiTag(ApiSubject.ADMINISTRATION)
 @NullMarked

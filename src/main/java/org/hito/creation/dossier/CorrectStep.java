@@ -72,10 +72,15 @@ class CorrectStep {
         return Permission.granted()
                 .unless(!mine.contains(step.task()), () -> new NotAllowed("problem.correction-not-yours"))
                 .and(BeforeSubmission.permission(initiative, phase))
-                .unless(step.perMember() || !forms.follows(step.form()), () -> new StateMoved("problem.correction-has-followed"))
+                .unless(isOneOfSeveral(step) || !forms.follows(step.form()), () -> new StateMoved("problem.correction-has-followed"))
                 .unless(
                         step.form().equals(ADVISED) && advised(initiative, phase),
                         () -> new StateMoved("problem.correction-advised"));
+    }
+
+    /** A correction names a form, so it cannot choose between the answers of several members or foundings. */
+    private static boolean isOneOfSeveral(FormEntry step) {
+        return step.perMember() || !step.businessKey().equals(String.valueOf(step.initiative()));
     }
 
     /** Advisers are asked before the first submission only. */

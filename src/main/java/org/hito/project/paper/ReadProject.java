@@ -113,6 +113,7 @@ public class ReadProject {
         return view(project, null, null, true);
     }
 
+    /** @param may null for a sheet, which also lists the waived steps */
     private ProjectView view(
             Project project, ProjectView.@Nullable Decider decider, @Nullable List<String> may, boolean contributors) {
         ProjectSummary line = list.of(project.id());

@@ -37,14 +37,14 @@ public record FormEntry(
 
     /**
      * Groups entries into the versions of each step's answers, in the order in which the steps were first done. The answers of
-     * each member of a group are a step of their own.
+     * each member of a group are a step of their own, and so are those about each record, such as each founding.
      *
      * @param entries oldest first
      */
     public static List<List<FormEntry>> versions(List<FormEntry> entries) {
         Map<String, Map<Object, List<FormEntry>>> byForm = new LinkedHashMap<>();
         entries.forEach(it -> byForm.computeIfAbsent(it.form, form -> new LinkedHashMap<>())
-                .computeIfAbsent(it.perMember ? it.author : it.form, key -> new ArrayList<>())
+                .computeIfAbsent(List.of(it.businessKey, it.perMember ? it.author : ""), key -> new ArrayList<>())
                 .add(it));
         return byForm.values().stream().flatMap(it -> it.values().stream()).toList();
     }
