@@ -95,10 +95,10 @@ final class CatchUpPlan {
      * @param busy the elements that have a token
      */
     List<FlowNode> first(Replay path, Collection<FlowNode> busy) {
-        List<FlowNode> certain = graph.nodes(pending).stream()
-                .filter(it -> !path.isConditional(it))
-                .toList();
-        return new Walk(busy).from(certain);
+        List<FlowNode> planned = graph.nodes(pending);
+        Predicate<FlowNode> awaitsChoice = node -> node instanceof BoundaryEvent
+                || (path.isConditional(node) && planned.stream().anyMatch(it -> graph.precedes(it, node)));
+        return new Walk(busy).from(planned.stream().filter(awaitsChoice.negate()).toList());
     }
 
     /**

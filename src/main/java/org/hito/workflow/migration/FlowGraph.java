@@ -58,7 +58,11 @@ final class FlowGraph {
                 .collect(Collectors.groupingBy(UserTask::getCamundaFormRef));
     }
 
-    Collection<UserTask> tasks() {
+    List<UserTask> tasksWith(String form) {
+        return tasks().stream().filter(it -> form.equals(it.getCamundaFormRef())).toList();
+    }
+
+    private Collection<UserTask> tasks() {
         return model.getModelElementsByType(UserTask.class);
     }
 

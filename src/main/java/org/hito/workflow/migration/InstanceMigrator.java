@@ -128,8 +128,11 @@ class InstanceMigrator {
                     .forEach(it -> passed.remove(it.getId()));
             openCatchUp.forEach(passed::remove);
             inTarget(List.copyOf(passed)).forEach(it -> passed.add(it.getId()));
-            List<OutdatedAnswer> outdated = outdatedAnswers.of(instance, target);
-            outdated.forEach(it -> forget(it.task()));
+            List<OutdatedAnswer> outdated = outdatedAnswers.of(instance);
+            outdated.stream()
+                    .flatMap(it -> target.tasksWith(it.form()).stream())
+                    .filter(CatchUpPlan::supports)
+                    .forEach(this::forget);
             TokenMoves moves = new TokenMoves(source, target, visited, current, mapped);
             moves.noLongerParallel().ifPresent(it -> block("no-longer-parallel", it.getId()));
             cancelRemoved(mapped, moves);
@@ -139,13 +142,7 @@ class InstanceMigrator {
 
             Replay path = replay(target, instance.latest(), moves.positions());
             Set<FlowNode> required = new HashSet<>(inTarget(openCatchUp));
-            for (OutdatedAnswer answer : outdated) {
-                if (path.skipped().contains(answer.task()) && CatchUpPlan.supports(answer.task())) {
-                    required.add(answer.task());
-                    String step = answer.task().getId();
-                    request.changes().add(Kind.FORM_CHANGED, step, "answer-outdated", label(step), answer.question());
-                }
-            }
+            outdated.forEach(it -> required.addAll(askAgain(it, path)));
             path.skipped().stream().filter(it -> !required.contains(it)).forEach(it -> skip(it, path.isConditional(it)));
             finished.retainAll(target.from(moves.positions()));
             finished.forEach(it -> report(Kind.TASK_ADDED, it.getId(), "asked-again"));
@@ -172,6 +169,21 @@ class InstanceMigrator {
                     .filter(it -> it instanceof UserTask && !ahead.contains(it))
                     .map(FlowNode::getId)
                     .toList()));
+        }
+
+        /** @return the finished tasks that must ask the question again */
+        private List<UserTask> askAgain(OutdatedAnswer answer, Replay path) {
+            List<UserTask> tasks = target.tasksWith(answer.form()).stream()
+                    .filter(CatchUpPlan::supports)
+                    .toList();
+            if (tasks.isEmpty()) {
+                request.changes().add(Kind.FORM_CHANGED, instance.process(), "answer-unusable", answer.question());
+            }
+            List<UserTask> behind =
+                    tasks.stream().filter(path.skipped()::contains).toList();
+            behind.forEach(it -> request.changes()
+                    .add(Kind.FORM_CHANGED, it.getId(), "answer-outdated", label(it.getId()), answer.question()));
+            return behind;
         }
 
         /** The task counts as not done, and so do the tables that may have read its answers. */
@@ -234,7 +246,7 @@ class InstanceMigrator {
                 String text = conditional ? "skipped-conditional" : "skipped";
                 report(Kind.STEP_SKIPPED, step.getId(), possible ? text : "skipped-waived");
                 if (!possible || request.skipped() == SkippedSteps.WAIVE) {
-                    waivers.add(instance.initiative(), step, request.grounds());
+                    waivers.add(instance.initiative(), instance.businessKey(), step, request.grounds());
                 }
             } else if (step instanceof ServiceTask
                     || !(step instanceof BoundaryEvent || step.getChildElementsByType(TimerEventDefinition.class).isEmpty())) {

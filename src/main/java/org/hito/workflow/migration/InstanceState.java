@@ -92,11 +92,9 @@ class InstanceState {
 
             @Override
             public boolean asks(UserTask task, String field) {
-                return task.getLoopCharacteristics() == null
-                        && forms.of(definition, task.getCamundaFormRef())
-                                .schema()
-                                .field(field)
-                                .isPresent();
+                return forms.find(definition, task.getCamundaFormRef())
+                        .flatMap(it -> it.schema().field(field))
+                        .isPresent();
             }
 
             @Override

@@ -1,15 +1,14 @@
 package org.hito.workflow.migration;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
-import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.form.FormField;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.logic.ProcessAnswers;
+import org.hito.workflow.region.OwnVariables;
 import org.hito.workflow.region.OwnVariables.Variable;
 import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.FormEntry;
 import org.hito.workflow.task.FormTextSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -20,7 +19,7 @@ import tools.jackson.databind.JsonNode;
 class OutdatedAnswers {
 
     /** @param question its label in the current language */
-    record OutdatedAnswer(UserTask task, String question) {}
+    record OutdatedAnswer(String form, String question) {}
 
     private final ProcessAnswers answers;
     private final FormEntries entries;
@@ -34,18 +33,26 @@ class OutdatedAnswers {
         this.texts = texts;
     }
 
-    List<OutdatedAnswer> of(RunningInstance instance, FlowGraph target) {
-        Map<String, List<Variable>> read = answers.variables(instance.latest()).answers();
-        return target.tasks().stream()
-                .filter(it -> read.containsKey(it.getCamundaFormRef()))
-                .flatMap(it -> of(instance, it, Objects.requireNonNull(read.get(it.getCamundaFormRef()))))
-                .toList();
+    List<OutdatedAnswer> of(RunningInstance instance) {
+        OwnVariables read = answers.variables(instance.latest());
+        List<OutdatedAnswer> outdated = new ArrayList<>();
+        read.answers().forEach((form, variables) -> entries.newestAbout(instance.businessKey(), form)
+                .ifPresent(entry -> outdated.addAll(in(entry, variables, instance))));
+        for (String name : read.names()) {
+            for (OwnVariables.Source source : read.sources(name)) {
+                String about = source.ofInitiative() ? instance.initiative().toString() : instance.businessKey();
+                entries.newestAbout(about, source.form())
+                        .ifPresent(entry -> outdated.addAll(in(entry, read.named(name), instance)));
+            }
+        }
+        return outdated;
     }
 
-    private Stream<OutdatedAnswer> of(RunningInstance instance, UserTask task, List<Variable> read) {
-        return entries.newestAbout(instance.businessKey(), task.getCamundaFormRef()).stream()
-                .flatMap(entry -> read.stream().filter(it -> !fits(entry.data().path(it.name()), it)))
-                .map(it -> new OutdatedAnswer(task, label(instance, task, it.name())));
+    private List<OutdatedAnswer> in(FormEntry entry, List<Variable> read, RunningInstance instance) {
+        return read.stream()
+                .filter(it -> !fits(entry.data().path(it.name()), it))
+                .map(it -> new OutdatedAnswer(entry.form(), label(instance, entry.form(), it.name())))
+                .toList();
     }
 
     /** A question that was never asked has no answer, which conditions can read. */
@@ -62,8 +69,8 @@ class OutdatedAnswers {
         };
     }
 
-    private String label(RunningInstance instance, UserTask task, String key) {
-        DeployedForms.DeployedForm form = forms.of(instance.latest(), task.getCamundaFormRef());
+    private String label(RunningInstance instance, String formId, String key) {
+        DeployedForms.DeployedForm form = forms.of(instance.latest(), formId);
         return form.schema()
                 .localised(texts.of(form, LocaleContextHolder.getLocale()))
                 .field(key)

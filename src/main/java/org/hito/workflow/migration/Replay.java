@@ -12,6 +12,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.camunda.bpm.model.bpmn.instance.BoundaryEvent;
 import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
+import org.camunda.bpm.model.bpmn.instance.ExclusiveGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
@@ -49,6 +50,7 @@ final class Replay {
 
     private final Set<FlowNode> missing = new LinkedHashSet<>();
     private final Set<SequenceFlow> arrivals = new LinkedHashSet<>();
+    private boolean inDoubt;
 
     /**
      * @param known the ids of the elements that the instance has passed
@@ -60,6 +62,15 @@ final class Replay {
         this.choices = new Choices(taken, facts);
         this.stop = stop;
         this.facts = facts;
+        follow(from);
+        // A new condition may turn away from the instance's position, for lack of an answer that nobody can give now.
+        if (arrivals.isEmpty()) {
+            inDoubt = true;
+            follow(from);
+        }
+    }
+
+    private void follow(FlowNode from) {
         // A condition after a join can be reached before the branch that asks for its answer.
         int before;
         do {
@@ -100,7 +111,8 @@ final class Replay {
         if (skipped) {
             missing.add(node);
         }
-        boolean waits = waitsFor(node, it -> true);
+        boolean waits = waitsFor(node, it -> true)
+                || (inDoubt && skipped && node instanceof ExclusiveGateway && node.getOutgoing().size() > 1);
         for (SequenceFlow flow : waits ? FlowGraph.outgoing(node) : choices.at(node)) {
             if (stop.test(flow.getTarget())) {
                 arrivals.add(flow);

@@ -11,7 +11,6 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.form.FormData;
 import org.hito.form.FormSchema;
-import org.hito.platform.NotFound;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.migration.MigrationChange.Kind;
@@ -79,16 +78,8 @@ class TaskChanges {
                                 it,
                                 names.of(it),
                                 holders.named(it),
-                                form(it),
+                                forms.find(it.processDefinition(), it.form()).map(DeployedForms.DeployedForm::schema),
                                 draft(it))));
-    }
-
-    private Optional<FormSchema> form(TaskRow task) {
-        try {
-            return Optional.of(forms.of(task.processDefinition(), task.form()).schema());
-        } catch (NotFound missing) {
-            return Optional.empty();
-        }
     }
 
     private Optional<Draft> draft(TaskRow task) {

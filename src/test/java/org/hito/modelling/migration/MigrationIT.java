@@ -361,6 +361,18 @@ class MigrationIT extends MigrationTestBase {
     }
 
     @Test
+    void anOldAnswerThatWouldSendWorkBackHidesNoSkippedStep() {
+        activate(withCheckbox(withReview().files()));
+        Stage stage = at("identify-actors");
+        activateUnchecked(withCheckbox(new Rewiring(withReview().step(SECOND, "permit", DIRECTOR))
+                .sendBack("Task_review", "${needsPermit}", FIRST)
+                .files()));
+
+        assertThat(migrate(stage, "CATCH_UP")).containsExactly("STEP_SKIPPED Task_permit");
+        assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("identify-actors", "permit");
+    }
+
+    @Test
     void theRehearsalNamesAFinishedStepThatIsAskedAgain() {
         Stage stage = at("assess-environment");
         activateUnchecked(new Rewiring(phase()).swapWithNext(FIRST).files());
