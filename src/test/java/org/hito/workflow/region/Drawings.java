@@ -60,7 +60,7 @@ final class Drawings {
     /** A task opens only the tasks that are drawn next. A catch-up task may pass over those that are done. */
     void assertFollow(OpenTask done, List<OpenTask> opened) {
         FlowNode from = repository.getBpmnModelInstance(done.definition()).getModelElementById(done.element());
-        Set<String> next = reach(successors(from), it -> done.catchUp() || !(it instanceof UserTask));
+        Set<String> next = reach(successors(from), it -> done.catchUp() || !waits(it));
         assertThat(opened.stream().filter(it -> it.instance().equals(done.instance())))
                 .as("tasks after %s", done)
                 .allSatisfy(it -> {
@@ -100,13 +100,17 @@ final class Drawings {
                 .next();
         Set<String> reached = reach(
                 List.copyOf(process.getChildElementsByType(StartEvent.class)),
-                it -> !(it instanceof UserTask task)
-                        || task.getLoopCharacteristics() != null
-                        || settled.contains(task.getId())
-                        || settled.contains(task.getCamundaFormRef()));
+                it -> !waits(it)
+                        || settled.contains(it.getId())
+                        || settled.contains(((UserTask) it).getCamundaFormRef()));
         assertThat(process.getChildElementsByType(EndEvent.class))
                 .as("%s reaches only %s with %s", instance, reached, settled)
                 .anyMatch(it -> reached.contains(it.getId()));
+    }
+
+    /** The rework task has no instances if no step is reopened. */
+    private static boolean waits(FlowNode node) {
+        return node instanceof UserTask task && task.getLoopCharacteristics() == null;
     }
 
     private static Set<String> reach(List<FlowNode> from, Predicate<FlowNode> passable) {

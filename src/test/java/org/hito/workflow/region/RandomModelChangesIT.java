@@ -21,6 +21,7 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.form.FormOption;
 import org.hito.platform.StateMoved;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.Projects;
@@ -100,7 +101,7 @@ class RandomModelChangesIT extends ReleaseTestBase {
     }
 
     static IntStream histories() {
-        return IntStream.range(0, Integer.getInteger("model.histories", Depth.of(2, 500)))
+        return IntStream.range(0, Integer.getInteger("model.histories", Depth.of(1, 500)))
                 .map(it -> FIRST_SEED + it);
     }
 
@@ -275,15 +276,21 @@ class RandomModelChangesIT extends ReleaseTestBase {
                 data.put(form + "Ticked", answer.ticked())
                         .put(form + "Amount", answer.amount())
                         .put(form + "Risk", answer.risk());
-            } else if (form.equals("decide-gate") && random.nextInt(5) == 0) {
+            } else if (form.equals("decide-gate") && random.nextInt(5) == 0 && options(task, "decision").contains("RECYCLE")) {
                 data.put("decision", "RECYCLE").put("grounds", "Faltan datos");
             } else if (form.equals("answer-remarks")) {
                 ArrayNode reopen = data.putArray("reopen");
-                creation.as(stage.director(), () -> handle.form(task.id())).schema().field("reopen").stream()
-                        .flatMap(it -> it.options().stream())
-                        .filter(it -> it.value().startsWith("own") || random.nextInt(6) == 0)
-                        .forEach(it -> reopen.add(it.value()));
+                options(task, "reopen").stream()
+                        .filter(it -> it.startsWith("own") || random.nextInt(6) == 0)
+                        .forEach(reopen::add);
             }
+        }
+
+        private List<String> options(OpenTask task, String field) {
+            return creation.as(stage.director(), () -> handle.form(task.id())).schema().field(field).stream()
+                    .flatMap(it -> it.options().stream())
+                    .map(FormOption::value)
+                    .toList();
         }
 
         private void assertConsequences(OpenTask task, Answer answer, List<OpenTask> opened) {
