@@ -61,7 +61,7 @@ class OwnProcessIT extends ReleaseTestBase {
     void aRequestTypeMadeByGuidedStepsRunsToItsEnd() {
         CreationScene.Stage stage = creation.registered();
         String requests = "/initiatives/" + stage.initiative() + "/requests";
-        try (Visitor admin = Visitor.withSession(port, Visitor.Screen.DESK, as.session("admin"));
+        try (Visitor admin = Visitor.withSession(port, Visitor.Screen.PHONE, as.session("admin"));
                 Visitor director = visitor(Visitor.Screen.DESK, stage.director());
                 Visitor professional = visitor(Visitor.Screen.PHONE, addProfessional(stage))) {
             String release = draftRelease(admin);
@@ -71,7 +71,7 @@ class OwnProcessIT extends ReleaseTestBase {
             admin.page.check("[name=vote][value=ABOVE]");
             admin.page.fill("[name=voteLimit]", "5000000");
             assertThat(admin.press("button[value=save]").text()).contains("has no problems");
-            approveAndActivate(admin, release, "Sponsorship");
+            approveAndActivate(admin, release, "Patrocinio");
 
             professional.open(requests).mustBeSound();
             professional.press("a[href*='/requests/new/']").mustBeSound();
@@ -80,7 +80,7 @@ class OwnProcessIT extends ReleaseTestBase {
             String request = professional.press("button.btn-primary[value=complete]").path();
             professional.mustBeSound();
 
-            director.open("/inbox").press("main a:has-text('Review the request')");
+            director.open("/inbox").press("main a:has-text('Revisar la solicitud')");
             assertThat(director.text()).contains("Feria del cacao");
             director.page.check("[name=reviewDecision][value=APPROVE]");
             director.press("button.btn-primary[value=complete]");

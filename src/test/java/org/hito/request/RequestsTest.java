@@ -77,7 +77,7 @@ class RequestsTest extends ReleaseTestBase {
         assertThat(page(professional, path)).contains("Aprobado", "data-diagram", "Feria con agenda");
         assertThat(page(professional, list())).contains(started.path("reference").asString(), "Solicitar un viaje");
         assertThat(read(professional, "/api/search?q=agenda").toString()).contains(path);
-        assertThat(read(professional, "/api/tables/requests").toString()).contains("Feria con agenda");
+        assertThat(read(professional, "/api/tables/requests.json").toString()).contains("Feria con agenda");
         assertThat(read(professional, "/api/initiatives/" + stage.initiative() + "/history?limit=200").toString())
                 .contains("request.started", "request.revised", "request.ended", "Falta la agenda");
     }
