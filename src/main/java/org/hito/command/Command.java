@@ -1,5 +1,6 @@
 package org.hito.command;
 
+import java.util.List;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,11 @@ public interface Command<S, R> {
     /** Like {@link #permission}, for conditions that are reported only after the input has been found valid. */
     default Permission precondition(S subject) {
         return Permission.granted();
+    }
+
+    /** Sentences about this subject that the confirmation of an {@link Irreversible} command adds to its general effect. */
+    default List<String> consequences(S subject) {
+        return List.of();
     }
 
     /** Where the browser goes after success. The standard redirect follows from the {@link CommandRoute}. */

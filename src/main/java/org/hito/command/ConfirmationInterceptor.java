@@ -38,15 +38,19 @@ class ConfirmationInterceptor implements HandlerInterceptor, WebMvcConfigurer {
             throws ModelAndViewDefiningException {
         if (request.getMethod().equals("POST") && handler instanceof HandlerMethod method) {
             String pattern = String.valueOf(request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE));
-            Optional<Confirmation> question = commandAt(pattern)
+            Optional<ModelAndView> question = commandAt(pattern)
                     .flatMap(it -> ofCommand(it, request))
-                    .or(() -> ofMethod(method, pattern, request));
+                    .or(() -> ofMethod(method, pattern, request).map(ConfirmationInterceptor::page));
             if (question.isPresent()) {
                 throw new ModelAndViewDefiningException(
-                        new ModelAndView(Confirmation.VIEW, Confirmation.ATTRIBUTE, question.get()));
+                        question.get());
             }
         }
         return true;
+    }
+
+    private static ModelAndView page(Confirmation question) {
+        return new ModelAndView(Confirmation.VIEW, Confirmation.ATTRIBUTE, question);
     }
 
     private Optional<CommandDefinition<?, ?>> commandAt(String pattern) {
@@ -56,19 +60,20 @@ class ConfirmationInterceptor implements HandlerInterceptor, WebMvcConfigurer {
                 .findFirst();
     }
 
-    private static <S> Optional<Confirmation> ofCommand(CommandDefinition<S, ?> command, HttpServletRequest request) {
+    private static <S> Optional<ModelAndView> ofCommand(CommandDefinition<S, ?> command, HttpServletRequest request) {
         return Confirmation.pending(command.type(), Target.of(request).parameters())
                 .map(key -> {
                     Route route = Objects.requireNonNull(command.page());
                     Target target = route.target(request);
                     S subject = command.subjects().find(target);
                     command.command().permission(subject).require();
-                    return new Confirmation(
-                            key,
-                            command.subjects().title(subject),
-                            target.expand(route.path()),
-                            command.back(subject, target).path(),
-                            target.parameters());
+                    return page(new Confirmation(
+                                    key,
+                                    command.subjects().title(subject),
+                                    target.expand(route.path()),
+                                    command.back(subject, target).path(),
+                                    target.parameters()))
+                            .addObject("consequences", command.command().consequences(subject));
                 });
     }
 

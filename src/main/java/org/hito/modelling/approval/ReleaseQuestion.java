@@ -48,7 +48,7 @@ class ReleaseQuestion implements ComposedTitles {
         if (reasons != null) {
             lines.add(text(REASONS, reasons));
         }
-        List<FileChanges> changes = comparison.changes(release);
+        List<FileChanges> changes = comparison.summary(release);
         lines.add(text(
                 SCOPE,
                 count(changes, ".bpmn"),

@@ -9,9 +9,11 @@ import org.hito.command.SentGrounds;
 import org.hito.council.body.Bodies;
 import org.hito.council.round.PutToVote;
 import org.hito.council.round.RoundList;
+import org.hito.modelling.comparison.ReleaseComparison;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
+import org.hito.platform.Doubts;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
@@ -35,14 +37,18 @@ public class SubmitRelease implements InputCommand<ModelRelease, SentGrounds, Su
     private final Bodies bodies;
     private final PutToVote putToVote;
     private final RoundList rounds;
+    private final ReleaseComparison comparison;
+    private final Doubts doubts;
 
     SubmitRelease(
-            ModelReleases releases, ReleaseQuestion question, Bodies bodies, PutToVote putToVote, RoundList rounds) {
+            ModelReleases releases, ReleaseQuestion question, Bodies bodies, PutToVote putToVote, RoundList rounds, ReleaseComparison comparison, Doubts doubts) {
         this.releases = releases;
         this.question = question;
         this.bodies = bodies;
         this.putToVote = putToVote;
         this.rounds = rounds;
+        this.comparison = comparison;
+        this.doubts = doubts;
     }
 
     @Override
@@ -59,6 +65,9 @@ public class SubmitRelease implements InputCommand<ModelRelease, SentGrounds, Su
     public SubmittedRelease execute(ModelRelease release, SentGrounds input, InputCheck check) {
         String reasons = check.optionalGrounds(input.grounds());
         check.validate();
+        if (comparison.isUnchanged(release)) {
+            doubts.raise("RELEASE_UNCHANGED");
+        }
         UUID council = bodies.communityCouncil()
                 .filter(bodies::canDecide)
                 .orElseThrow(() -> new StateMoved("problem.model-vote-no-council"));

@@ -2,6 +2,8 @@ package org.hito.modelling.comparison;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.hito.workflow.region.ModelFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,15 @@ import org.jspecify.annotations.Nullable;
  * @param changes empty if the status is {@code LAYOUT_ONLY} or {@code UNREADABLE}
  */
 public record FileChanges(String file, String title, Status status, List<Change> changes) {
+
+    /** The key of the file's title, with which the keys of its other texts begin. */
+    String textPrefix() {
+        return file.endsWith(".form") ? FormOutline.textKey(file) : ModelFiles.id(file);
+    }
+
+    FileChanges with(List<Change> others) {
+        return new FileChanges(file, title, status, List.copyOf(others));
+    }
 
     public enum Status {
         ADDED,
@@ -22,7 +33,20 @@ public record FileChanges(String file, String title, Status status, List<Change>
 
     /** @param element the id of the step or rule, or the key of the question */
     @Schema(name = "ElementChange")
-    public record Change(Status status, String element, String title, List<Detail> details) {}
+    public record Change(Status status, String element, String title, List<Detail> details) {
+
+        Change with(List<Detail> others) {
+            return new Change(status, element, title, List.copyOf(others));
+        }
+
+        /** This change as one detail of a larger one. */
+        Detail asDetail() {
+            return new Detail(
+                    title,
+                    null,
+                    details.stream().map(it -> it.label() + ": " + it.after()).collect(Collectors.joining("\n")));
+        }
+    }
 
     /** @param before null for a new element */
     @Schema(name = "ElementChangeDetail")

@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.modelling.comparison.FileChanges.Change;
 import org.hito.modelling.comparison.FileChanges.Status;
+import org.hito.workflow.region.EnglishOfRegion;
 import org.hito.workflow.region.ModelFiles;
 import org.hito.workflow.region.TranslationFile;
 import tools.jackson.core.JacksonException;
@@ -49,17 +51,30 @@ record FileSet(Map<String, byte[]> files, Wording wording) {
         return new FileChanges(file, after.title(), changes.isEmpty() ? Status.LAYOUT_ONLY : status, changes);
     }
 
-    private Outline outline(String file) {
+    Outline outline(String file) {
         byte[] content = files.get(file);
         if (content == null) {
             return Outline.EMPTY;
         }
         return switch (file.substring(file.lastIndexOf('.'))) {
-            case ".bpmn" -> new ProcessOutline(ModelFiles.id(file), content, this::form, wording).outline();
+            case ".bpmn" -> process(file).outline();
             case ".dmn" -> new TableOutline(ModelFiles.id(file), content, wording).outline();
             case ".form" -> new FormOutline(file, content, wording).outline();
             default -> translations(file, content);
         };
+    }
+
+    ProcessOutline process(String file) {
+        return new ProcessOutline(ModelFiles.id(file), content(file), this::form, wording);
+    }
+
+    /** The Spanish texts of a model or a form by their keys. A missing or broken file has none. */
+    Map<String, String> spanish(String file) {
+        try {
+            return files.containsKey(file) ? EnglishOfRegion.spanish(new TreeMap<>(Map.of(file, content(file)))) : Map.of();
+        } catch (RuntimeException broken) {
+            return Map.of();
+        }
     }
 
     private Optional<FormOutline> form(String id) {
@@ -80,7 +95,7 @@ record FileSet(Map<String, byte[]> files, Wording wording) {
     }
 
     /** A draft may contain a broken file, which the model check reports. */
-    private static <T> Optional<T> ifReadable(Supplier<T> reader) {
+    static <T> Optional<T> ifReadable(Supplier<T> reader) {
         try {
             return Optional.of(reader.get());
         } catch (IllegalArgumentException | JacksonException unreadable) {

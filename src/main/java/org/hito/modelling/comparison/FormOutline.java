@@ -42,9 +42,13 @@ final class FormOutline {
 
     FormOutline(String file, byte[] content, Wording wording) {
         this.form = JsonMapper.shared().readTree(content);
-        this.textKey = file.replaceAll("^forms/|\\.form$", "").replace('/', '.');
+        this.textKey = textKey(file);
         this.wording = wording;
         collect(form, "", "");
+    }
+
+    static String textKey(String file) {
+        return file.replaceAll("^forms/|\\.form$", "").replace('/', '.');
     }
 
     String title() {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.workflow.region.RequestModel;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import org.w3c.dom.Element;
@@ -29,6 +30,14 @@ final class ProcessOutline {
 
     private static final Set<String> FLOW_ENDS = Set.of("sourceRef", "targetRef");
 
+    /**
+     * A sequence flow.
+     *
+     * @param value what is compared, apart from the flow's ends
+     * @param otherwise whether it is the default flow of its source
+     */
+    record Link(String source, String target, String value, boolean otherwise, String label, String condition) {}
+
     private final String process;
     private final Wording wording;
     private final ExpressionWording expressions;
@@ -43,6 +52,7 @@ final class ProcessOutline {
         this.wording = wording;
         this.expressions = new ExpressionWording(wording);
         collect(ModelXml.parse(content));
+        questionLabels.put(RequestModel.APPROVED, wording.text("council-approved"));
         nodes.values().stream()
                 .map(it -> values(it).get("camunda.formRef"))
                 .filter(Objects::nonNull)
@@ -62,6 +72,27 @@ final class ProcessOutline {
                         .map(this::part)
                         .toList(),
                 List.of());
+    }
+
+    List<Link> links() {
+        return nodes.values().stream()
+                .flatMap(node -> outgoing(node).stream().map(flow -> new Link(
+                        node.getAttribute("id"),
+                        flow.getAttribute("targetRef"),
+                        isDefault(node, flow) + " " + flowValues(flow),
+                        isDefault(node, flow),
+                        flow.getAttribute("name"),
+                        flowValues(flow).getOrDefault("conditionExpression", ""))))
+                .toList();
+    }
+
+    /** The name of a node's XML element; empty for an unknown node. */
+    String type(String id) {
+        return Optional.ofNullable(nodes.get(id)).map(ModelXml::name).orElse("");
+    }
+
+    Optional<String> form(String id) {
+        return Optional.ofNullable(nodes.get(id)).map(it -> values(it).get("camunda.formRef"));
     }
 
     private void collect(Element container) {
@@ -119,14 +150,15 @@ final class ProcessOutline {
     private String describe(String key, String value) {
         return switch (key) {
             case "name", "documentation" -> value;
-            case "camunda.candidateGroups", "camunda.properties.property.recipients" ->
+            case "camunda.candidateGroups", "camunda.candidateStarterGroups", "camunda.properties.property.recipients" ->
                 Stream.of(value.split(","))
                         .map(String::strip)
-                        .map(it -> wording.messageOr("analysis.done-by." + it, wording.text("own-group", it)))
+                        .map(it -> wording.textOr("role." + it, wording.messageOr("analysis.done-by." + it, wording.text("own-group", it))))
                         .collect(Collectors.joining(", "));
             case "camunda.formRef" -> wording.quote(formTitles.getOrDefault(value, value));
             case "camunda.decisionRef" -> wording.quote(wording.messageOr("DecisionTable." + value, value));
             case "camunda.delegateExpression" -> value.equals("${remindDelegate}") ? wording.text("reminder") : value;
+            case "calledElement" -> wording.textOr("process." + value, value);
             case "camunda.dueDate" -> expressions.dueDate(value);
             case "timerEventDefinition.timeDuration" -> expressions.duration(value);
             case "timerEventDefinition.timeCycle" -> expressions.cycle(value);
@@ -176,7 +208,7 @@ final class ProcessOutline {
         return wording.textOr("kind." + ModelXml.name(node), ModelXml.name(node));
     }
 
-    private String reference(String id) {
+    String reference(String id) {
         Element node = nodes.get(id);
         return node == null || isNamed(id) ? name(id) : kind(node) + " " + name(id);
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
+import org.hito.modelling.release.ReleaseStatus;
 import org.hito.platform.web.AllTexts;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.RegionModels;
@@ -44,6 +45,49 @@ public class ReleaseComparison {
     /** The changes as they were submitted, whichever release is active now. */
     public List<FileChanges> changesSinceBase(ModelRelease release) {
         return files(release).changesSince(files(base(release)));
+    }
+
+    /** The same changes, grouped as a person made them. */
+    public List<FileChanges> summary(ModelRelease release) {
+        return summary(comparedWith(release), release);
+    }
+
+    /** Whether activating a pending release would change nothing. */
+    public boolean isUnchanged(ModelRelease release) {
+        return release.isPending() && release.hash().equals(releases.active().hash());
+    }
+
+    /** What going back to a release would undo: the changes that lead from it to the active one. */
+    private List<FileChanges> undoneBy(ModelRelease release) {
+        return release.status() == ReleaseStatus.SUPERSEDED ? summary(release, releases.active()) : List.of();
+    }
+
+    /** What to know before a release is submitted, or before going back to it. */
+    public List<ReleaseWarning> warnings(ModelRelease release) {
+        if (!release.isPending()) {
+            Wording wording = files(release).wording();
+            return undoneBy(release).stream()
+                    .flatMap(file -> file.changes().stream().map(it -> new ReleaseWarning(
+                            file.file(),
+                            it.element(),
+                            wording.text(it.element().isEmpty() && it.status() != FileChanges.Status.CHANGED
+                                    ? "undone.file." + it.status() : "undone." + it.status(), it.title(), file.title()))))
+                    .toList();
+        }
+        FileSet after = files(release);
+        if (isUnchanged(release)) {
+            return List.of(new ReleaseWarning("", "", after.wording().text("unchanged")));
+        }
+        ModelRelease active = releases.active();
+        FileSet before = files(active);
+        return new OutdatedTexts(before, after, key -> english(active, key), key -> english(release, key))
+                .warnings(after.changesSince(before));
+    }
+
+    private List<FileChanges> summary(@Nullable ModelRelease from, ModelRelease to) {
+        FileSet before = files(from);
+        FileSet after = files(to);
+        return new ChangeSummary(before, after, after.changesSince(before)).files();
     }
 
     FileSet files(@Nullable ModelRelease release) {

@@ -70,7 +70,7 @@ final class DiagramRouter {
         taken.addAll(canvas.labels());
         canvas.routes().values().forEach(it -> taken.addAll(segments(it)));
         List<Rectangle> anchors = ProcessGraph.is(element, "sequenceFlow")
-                ? segments(canvas.waypoints(element))
+                ? ownPart(element)
                 : List.of(canvas.bounds(element));
         List<Rectangle> containers = containersOf(anchors.get(0));
         anchors.stream()
@@ -78,6 +78,17 @@ final class DiagramRouter {
                 .min(Comparator.comparingLong(place -> taken.stream().filter(place::intersects).count()
                         + containers.stream().filter(it -> !it.contains(place)).count()))
                 .ifPresent(it -> canvas.drawLabel(element, it));
+    }
+
+    /** Where flows leave a node together, only the last stretch tells them apart. */
+    private List<Rectangle> ownPart(Element flow) {
+        List<Point> route = canvas.waypoints(flow);
+        List<Rectangle> segments = segments(route);
+        if (canvas.routes().values().stream().filter(it -> it.indexOf(route.get(0)) == 0).count() == 1) {
+            return segments;
+        }
+        Rectangle nearEnd = grown(new Rectangle(route.get(route.size() - 1)), LABEL_WIDTH);
+        return List.of(segments.get(segments.size() - 1).intersection(nearEnd));
     }
 
     private static Stream<Rectangle> placesAround(Rectangle box, int width, int height) {

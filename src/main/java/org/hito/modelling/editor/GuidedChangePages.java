@@ -13,6 +13,7 @@ import org.hito.form.FormBody;
 import org.hito.form.FormData;
 import org.hito.form.FormOutcome;
 import org.hito.form.FormView;
+import org.hito.modelling.comparison.ReleaseComparison;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.platform.NotFound;
@@ -44,14 +45,16 @@ class GuidedChangePages {
     private final GuidedChanges changes;
     private final RequestTemplate requests;
     private final MessageSource messages;
+    private final ReleaseComparison comparison;
 
-    GuidedChangePages(Drafts drafts, DraftTexts texts, ModelReleases releases, GuidedChanges changes, RequestTemplate requests, MessageSource messages) {
+    GuidedChangePages(Drafts drafts, DraftTexts texts, ModelReleases releases, GuidedChanges changes, RequestTemplate requests, MessageSource messages, ReleaseComparison comparison) {
         this.drafts = drafts;
         this.texts = texts;
         this.releases = releases;
         this.changes = changes;
         this.requests = requests;
         this.messages = messages;
+        this.comparison = comparison;
     }
 
     @GetMapping("/model-releases/{id}/edit/elements")
@@ -62,6 +65,7 @@ class GuidedChangePages {
         model.addAttribute("offers", changes.offers(file))
                 .addAttribute("usualChange", changes.find(file, "").key())
                 .addAttribute("forms", formsByNode(file))
+                .addAttribute("outdated", comparison.warnings(release).stream().filter(it -> it.file().equals(name)).toList())
                 .addAttribute("problems", releases.problems(release));
         return "model-editor/elements";
     }

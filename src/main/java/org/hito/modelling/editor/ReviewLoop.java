@@ -19,7 +19,6 @@ class ReviewLoop {
     private static final String SEND_BACK = "SEND_BACK";
     private static final String DENY = "DENY";
     private static final String DECISION = "reviewDecision";
-    private static final int LABEL_ROOM = 80;
 
     private final DraftTexts texts;
 
@@ -56,7 +55,7 @@ class ReviewLoop {
             addToRequest(graph, review, key, graph.target(graph.outgoing(start(graph)).get(0)));
             return file;
         }
-        Element decision = decide(graph, review, key, 0);
+        Element decision = decide(graph, review, key);
         if (file.isFreeStep(previous) && !isReview(graph, previous)) {
             new DiagramRouter(graph).route(List.of(sendBack(graph, decision, previous)));
             new DiagramRouter(graph).label(decision);
@@ -78,20 +77,19 @@ class ReviewLoop {
         Lanes lanes = new Lanes(graph);
         DiagramCanvas canvas = new DiagramCanvas(graph.model());
         DiagramRouter router = new DiagramRouter(graph);
-        Element decision = decide(graph, review, key, LABEL_ROOM);
+        Element decision = decide(graph, review, key);
         String startForm = start(graph).getAttributeNS(ModelXml.CAMUNDA, "formRef");
         Element correction = correction(graph, review, "correct-request", startForm, RequestModel.REQUESTER);
         Element denied = graph.name(
                 graph.add("endEvent", "EndEvent_DeniedIn" + StepBlock.baseName(review), decision), text("denied"));
-        int column = (int) canvas.bounds(decision).getCenterX() + StepLayout.TASK_WIDTH;
-        Rectangle box = canvas.bounds(review);
-        int row = lanes.freeRow(lanes.of(review), review, box.x, column + StepLayout.GATEWAY / 2 - box.x);
-        lanes.assign(lanes.of(review), correction, denied);
-        canvas.drawNode(correction, (int) box.getCenterX(), row);
-        canvas.drawNode(denied, column, row);
+        Rectangle gateway = canvas.bounds(decision);
+        draw(graph, review, correction, lanes.of(review));
+        canvas.drawNode(denied, (int) gateway.getCenterX(), lanes.freeRow(
+                lanes.of(review), review, canvas.bounds(review).x, gateway.x + gateway.width - canvas.bounds(review).x));
+        lanes.assign(lanes.of(review), denied);
         router.route(List.of(
-                sendBack(graph, decision, correction),
                 graph.setCondition(graph.connect(decision, denied), key + " == '" + DENY + "'", text(DENY)),
+                sendBack(graph, decision, correction),
                 graph.connect(correction, restart)));
         router.label(decision);
         router.label(denied);
@@ -109,7 +107,7 @@ class ReviewLoop {
     }
 
     /** Puts the gateway into the review's only flow, which leaves it to the right. */
-    private Element decide(ProcessGraph graph, Element review, String key, int extraWidth) {
+    private Element decide(ProcessGraph graph, Element review, String key) {
         DiagramCanvas canvas = new DiagramCanvas(graph.model());
         Lanes lanes = new Lanes(graph);
         Element onward = graph.outgoing(review).get(0);
@@ -117,7 +115,7 @@ class ReviewLoop {
         int right = box.x + box.width;
         int row = (int) box.getCenterY();
         int width = StepLayout.GAP + StepLayout.GATEWAY;
-        canvas.insertSpace(DiagramCanvas.Axis.X, right, width + StepLayout.GAP + extraWidth);
+        canvas.insertSpace(DiagramCanvas.Axis.X, right, width + StepLayout.GAP);
         Element decision = graph.name(
                 graph.add("exclusiveGateway", "Gateway_DecisionOn" + StepBlock.baseName(review), review),
                 text("gateway"));

@@ -2,7 +2,7 @@ package org.hito.modelling.editor;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.hito.workflow.region.OwnVariables;
+import org.hito.form.FormField;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.w3c.dom.Element;
@@ -58,8 +58,9 @@ class Steps {
 
     private static List<String> answers(DraftFile form) {
         return form.schema().stream()
-                .flatMap(it -> OwnVariables.readableAnswers(it).stream())
-                .map(OwnVariables.Variable::name)
+                .flatMap(it -> FormField.flatten(it.fields()).stream())
+                .filter(FormField::hasKey)
+                .map(FormField::path)
                 .toList();
     }
 }

@@ -1,12 +1,15 @@
 package org.hito.modelling.release;
 
 import java.time.Clock;
+import java.util.List;
 import java.util.SortedMap;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.identity.People;
 import org.hito.identity.Role;
+import org.hito.modelling.comparison.ReleaseComparison;
+import org.hito.modelling.comparison.ReleaseWarning;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.ModelDeployment;
@@ -28,6 +31,7 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
     private final People people;
     private final Clock clock;
     private final CouncilNotices notices;
+    private final ReleaseComparison comparison;
 
     ActivateRelease(
             ModelReleases releases,
@@ -35,13 +39,14 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
             ApprovalSetting approval,
             People people,
             Clock clock,
-            CouncilNotices notices) {
+            CouncilNotices notices, ReleaseComparison comparison) {
         this.releases = releases;
         this.deployment = deployment;
         this.approval = approval;
         this.people = people;
         this.clock = clock;
         this.notices = notices;
+        this.comparison = comparison;
     }
 
     @Override
@@ -56,6 +61,11 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
     @Override
     public Permission precondition(ModelRelease release) {
         return releases.withoutProblems(release);
+    }
+
+    @Override
+    public List<String> consequences(ModelRelease release) {
+        return comparison.warnings(release).stream().map(ReleaseWarning::message).toList();
     }
 
     @Override

@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.hito.command.ApiView;
 import org.hito.command.Commands;
+import org.hito.modelling.comparison.ReleaseComparison;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
@@ -64,13 +66,15 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
     private final Commands commands;
     private final Phrases phrases;
     private final Assignees assignees;
+    private final ReleaseComparison comparison;
 
-    ReleaseViews(ModelReleases releases, ReleaseUsage usage, Commands commands, Phrases phrases, Assignees assignees) {
+    ReleaseViews(ModelReleases releases, ReleaseUsage usage, Commands commands, Phrases phrases, Assignees assignees, ReleaseComparison comparison) {
         this.releases = releases;
         this.usage = usage;
         this.commands = commands;
         this.phrases = phrases;
         this.assignees = assignees;
+        this.comparison = comparison;
     }
 
     /** The newest first. */
@@ -105,7 +109,11 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
                 it.base(),
                 List.copyOf(files.keySet()),
                 describe(faults, it::isBlockedBy),
-                describe(faults, fault -> !it.isBlockedBy(fault)),
+                Stream.concat(
+                                describe(faults, fault -> !it.isBlockedBy(fault)).stream(),
+                                comparison.warnings(it).stream()
+                                        .map(warning -> new ReleaseProblem(warning.file(), warning.element(), warning.message())))
+                        .toList(),
                 commands.may(it));
     }
 

@@ -186,7 +186,7 @@ class FileSetTest {
         return new FileSet(files, wording(Locale.ENGLISH));
     }
 
-    private static Wording wording(Locale language) {
+    static Wording wording(Locale language) {
         ResourceBundleMessageSource messages = new ResourceBundleMessageSource();
         messages.setBasenames("i18n/model-changes", "i18n/analysis");
         messages.setDefaultEncoding(UTF_8.name());
@@ -194,7 +194,7 @@ class FileSetTest {
         return new Wording(messages, language, key -> null);
     }
 
-    private static List<String> lines(FileChanges file) {
+    static List<String> lines(FileChanges file) {
         return file.changes().stream()
                 .map(change -> change.status() + " " + change.title()
                         + change.details().stream()

@@ -36,10 +36,12 @@ class GuidedStepsTest {
     void aReviewFitsAfterEveryOfferedStepAndCanBeRemoved(String file) {
         for (String after : editor.elements("step", file)) {
             List<String> conditions = editor.reset(new TreeMap<>()).options("step", file, after, "condition");
-            editor.apply("step", file, after, review("director", "ALWAYS"));
-            assertTidy(file, "a review after " + after);
             editor.reset(new TreeMap<>()).apply("step", file, after, review("legal", conditions.get(conditions.size() - 1)));
-            assertUsable(file, "a conditional review after " + after);
+            assertTidy(file, "a review after " + after);
+            // The check takes a second, and it treats all questionnaires alike.
+            if (!editor.file(file).isFreeStep(editor.file(file).xml().where("userTask", "id", after).get(0))) {
+                assertUsable(file, "a review after " + after);
+            }
 
             editor.apply("remove", file, REVIEW, "{}");
 

@@ -16,7 +16,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 class ReleaseChangesApi {
 
-    record ReleaseChangesResponse(UUID id, String hash, List<FileChanges> files, List<TableImpact> pastResults) {}
+    /**
+     * @param summary the changes as a person made them
+     * @param files every difference
+     */
+    record ReleaseChangesResponse(UUID id, String hash, List<FileChanges> summary, List<FileChanges> files, List<TableImpact> pastResults) {}
 
     private final ReleaseVotes votes;
     private final ReleaseComparison comparison;
@@ -34,6 +38,6 @@ class ReleaseChangesApi {
     ReleaseChangesResponse changes(@PathVariable String id) {
         ModelRelease release = votes.readable(id);
         List<FileChanges> files = comparison.changes(release);
-        return new ReleaseChangesResponse(release.id(), release.hash(), files, replay.impacts(release, files));
+        return new ReleaseChangesResponse(release.id(), release.hash(), comparison.summary(release), files, replay.impacts(release, files));
     }
 }

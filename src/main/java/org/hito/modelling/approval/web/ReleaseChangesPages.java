@@ -28,8 +28,13 @@ class ReleaseChangesPages {
 
     public record Mark(String element, String text, String marker, String path) {}
 
-    /** @param marks empty if there is no diagram to show */
-    public record FileSection(String anchor, FileChanges file, List<Mark> marks, @Nullable TableImpact impact) {}
+    /** @param marks the steps to mark on the diagram */
+    public record FileSection(String anchor, FileChanges file, List<Mark> marks, @Nullable TableImpact impact) {
+
+        public boolean hasDiagram() {
+            return file.file().endsWith(".bpmn") && (file.status() == FileChanges.Status.ADDED || file.status() == FileChanges.Status.CHANGED);
+        }
+    }
 
     private final ModelReleases releases;
     private final ReleaseVotes votes;
@@ -57,7 +62,7 @@ class ReleaseChangesPages {
         Map<String, TableImpact> impacts =
                 replay.impacts(release, files).stream().collect(Collectors.toMap(TableImpact::file, it -> it));
         List<FileSection> sections = new ArrayList<>();
-        for (FileChanges file : files) {
+        for (FileChanges file : comparison.summary(release)) {
             String anchor = "file-" + sections.size();
             sections.add(new FileSection(anchor, file, marks(file, anchor), impacts.get(file.file())));
         }
@@ -65,6 +70,7 @@ class ReleaseChangesPages {
                 .addAttribute("comparedWith", comparison.comparedWith(release))
                 .addAttribute("vote", votes.of(release))
                 .addAttribute("readsAllReleases", votes.readsAllReleases())
+                .addAttribute("differences", files)
                 .addAttribute("sections", sections);
         return "modelling/changes";
     }
@@ -85,7 +91,7 @@ class ReleaseChangesPages {
         List<Mark> marks = new ArrayList<>();
         for (int i = 0; i < file.changes().size(); i++) {
             FileChanges.Change change = file.changes().get(i);
-            if (file.file().endsWith(".bpmn") && change.status() != FileChanges.Status.REMOVED) {
+            if (file.file().endsWith(".bpmn") && change.status() != FileChanges.Status.REMOVED && !change.element().isEmpty()) {
                 marks.add(new Mark(
                         change.element(),
                         phrases.say("model-changes.status." + change.status(), Map.of()),
