@@ -28,6 +28,7 @@ import org.hito.workflow.engine.Processes;
 import org.hito.workflow.migration.InstanceState.Token;
 import org.hito.workflow.migration.MigrationChange.Kind;
 import org.hito.workflow.migration.OutdatedAnswers.OutdatedAnswer;
+import org.hito.workflow.region.TaskAssignment;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -79,7 +80,7 @@ class InstanceMigrator {
 
     /** A call of the chamber's own process is an ordinary step. */
     private static boolean isDecision(FlowNode node) {
-        return (node instanceof CallActivity call && RunningInstances.isShipped(call.getCalledElement()))
+        return (node instanceof CallActivity call && !TaskAssignment.isOwn(call.getCalledElement()))
                 || (node instanceof UserTask task && GATE_FORMS.contains(task.getCamundaFormRef()));
     }
 

@@ -1,6 +1,5 @@
 package org.hito.workflow.migration;
 
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -35,10 +34,6 @@ public class RunningInstances {
 
     RunningInstances(JdbcClient jdbc) {
         this.jdbc = jdbc;
-    }
-
-    static boolean isShipped(String process) {
-        return Arrays.asList(SHIPPED).contains(process);
     }
 
     /** The process versions on which initiatives have work in progress, apart from open votes. */

@@ -159,7 +159,8 @@ class TaskRouter {
 
     private Stream<String> keys(String name, TaskScope scope) {
         if (name.equals(RequestModel.REQUESTER)) {
-            return named(Stream.ofNullable(scope.requester()));
+            // Outside requests, the name can still be the key of a group that an earlier version allowed.
+            return named(scope.requester() == null ? assignees.members(name).stream() : Stream.of(scope.requester()));
         }
         if (!TaskAssignment.ROLES.contains(name)) {
             return named(assignees.members(name).stream());
