@@ -21,6 +21,7 @@ import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
+import org.hito.form.FormInvalid;
 import org.hito.form.FormOption;
 import org.hito.platform.StateMoved;
 import org.hito.project.proposal.ProposeProjectStart;
@@ -185,8 +186,9 @@ class RandomModelChangesIT extends ReleaseTestBase {
                 assertThat(history.of(List.of(stage.initiative().toString(), project.toString()), List.of()))
                         .isEmpty();
             } catch (RuntimeException | AssertionError failure) {
-                throw new AssertionError(
-                        "Seed %d: %s%nChanges: %s%nMoves: %s".formatted(seed, failure, changes, log), failure);
+                Object cause = failure instanceof FormInvalid invalid ? invalid.errors() : failure;
+                LOG.error("Changes: {}\nMoves: {}", changes, log);
+                throw new AssertionError("Seed %d: %s".formatted(seed, cause), failure);
             }
         }
 
@@ -276,7 +278,8 @@ class RandomModelChangesIT extends ReleaseTestBase {
                 data.put(form + "Ticked", answer.ticked())
                         .put(form + "Amount", answer.amount())
                         .put(form + "Risk", answer.risk());
-            } else if (form.equals("decide-gate") && random.nextInt(5) == 0 && options(task, "decision").contains("RECYCLE")) {
+            } else if (form.equals("decide-gate") && random.nextInt(5) == 0 && !log.contains("formulate-project")) {
+                // Only before the formulation: the schema client does not fill in the rows that a second one asks for.
                 data.put("decision", "RECYCLE").put("grounds", "Faltan datos");
             } else if (form.equals("answer-remarks")) {
                 ArrayNode reopen = data.putArray("reopen");
