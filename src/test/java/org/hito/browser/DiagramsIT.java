@@ -6,19 +6,29 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.WaitForSelectorState;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.testing.ReleaseTestBase;
+import org.hito.workflow.engine.Models;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** Diagrams keep the BPMN notation in both themes, and open readable. */
 @ExtendWith(Browsers.class)
 class DiagramsIT extends ReleaseTestBase {
 
     private static final String START = "StartEvent_InitiativeRegistered";
+
+    @Autowired
+    Models models;
 
     @ParameterizedTest
     @EnumSource(names = {"LIGHT", "DARK"})
@@ -77,6 +87,23 @@ class DiagramsIT extends ReleaseTestBase {
             assertThat(start.width).isGreaterThan(0.9 * 36);
             assertThat(start.x).isBetween(palette.x + palette.width, canvas.x + canvas.width / 2);
             assertThat(start.y).isBetween(canvas.y, canvas.y + canvas.height / 2);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"es", "en"})
+    void noNameIsBrokenInsideAWord(String language) {
+        Visitor.Screen screen = new Visitor.Screen(language, ColorScheme.LIGHT, 1280, true);
+        try (Visitor admin = Visitor.withSession(port, screen, as.session("admin"))) {
+            for (String model : List.of("founding", "phase-implementation")) {
+                Page page = admin.open("/performance?model=" + model).page;
+                page.waitForSelector(".diagram-wait", new Page.WaitForSelectorOptions().setState(WaitForSelectorState.DETACHED));
+
+                String xml = models.xml(model, Locale.forLanguageTag(language)).orElseThrow();
+                assertThat(page.locator(".djs-label tspan").allTextContents())
+                        .isNotEmpty()
+                        .allSatisfy(line -> assertThat(xml).containsPattern("[\" ]" + Pattern.quote(line.strip()) + "[\" ]"));
+            }
         }
     }
 

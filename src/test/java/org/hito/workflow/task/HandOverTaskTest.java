@@ -5,34 +5,27 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import com.jayway.jsonpath.JsonPath;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
-import org.hito.creation.phase.CreationScene;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.identity.People;
 import org.hito.testing.Answer;
-import org.hito.testing.As;
-import org.hito.testing.HitoTest;
+import org.hito.testing.ReleaseTestBase;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.test.web.servlet.MockMvc;
+import org.springframework.core.io.ClassPathResource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A task goes only to a colleague who may do it, and the audit log says who gave it to whom. */
-@HitoTest
-class HandOverTaskTest {
-
-    @Autowired
-    CreationScene scene;
+class HandOverTaskTest extends ReleaseTestBase {
 
     @Autowired
     People people;
-
-    @Autowired
-    MockMvc mvc;
-
-    @Autowired
-    As as;
 
     private Stage stage;
     private UUID professional;
@@ -40,9 +33,9 @@ class HandOverTaskTest {
 
     @BeforeEach
     void register() {
-        stage = scene.registered();
-        professional = scene.member(stage, "PROFESSIONAL");
-        task = "/tasks/" + scene.open(stage).get(0).id();
+        stage = creation.registered();
+        professional = creation.member(stage, "PROFESSIONAL");
+        task = "/tasks/" + creation.open(stage).get(0).id();
     }
 
     @Test
@@ -53,20 +46,20 @@ class HandOverTaskTest {
 
         Answer.of(mvc, 302, post(task + "/hand-over").param("person", username(professional)).with(as.visitor(stage.director())));
 
-        assertThat(scene.waiting(stage)).isEmpty();
+        assertThat(creation.waiting(stage)).isEmpty();
         assertThat(page(professional, "/inbox")).contains("le pasó la tarea «Formular la hipótesis»");
         assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/history"))
                 .contains("pasó la tarea «Formular la hipótesis» a " + people.find(professional).orElseThrow().displayName());
         handOver(409, stage.director(), username(professional));
         assertThat(handOver(200, professional, username(stage.director()))).contains(username(stage.director()));
-        scene.workOn(stage, "formulate-hypothesis");
+        creation.workOn(stage, "formulate-hypothesis");
         handOver(409, stage.director(), username(professional));
     }
 
     @Test
     void nobodyOutsideTheAudienceGivesOrGetsIt() {
-        UUID secretary = scene.member(stage, "SECRETARY");
-        UUID stranger = scene.registered().director();
+        UUID secretary = creation.member(stage, "SECRETARY");
+        UUID stranger = creation.registered().director();
 
         assertThat(colleagues(stage.director(), task)).containsExactly(username(professional));
         for (String person : List.of(username(secretary), username(stranger), username(stage.director()), "nobody", "")) {
@@ -74,17 +67,35 @@ class HandOverTaskTest {
         }
         handOver(404, stranger, username(professional));
         handOver(404, secretary, username(professional));
-        assertThat(scene.trail(stage)).doesNotContain("task.handed-over");
+        assertThat(creation.trail(stage)).doesNotContain("task.handed-over");
     }
 
     @Test
     void aVoteIsNeverHandedOver() {
-        scene.workUntilNothingWaits(stage);
-        UUID chair = scene.chair(stage);
-        task = "/tasks/" + scene.open(new Stage(chair, stage.initiative(), stage.client())).get(0).id();
+        creation.workUntilNothingWaits(stage);
+        UUID chair = creation.chair(stage);
+        task = "/tasks/" + creation.open(new Stage(chair, stage.initiative(), stage.client())).get(0).id();
 
         assertThat(colleagues(chair, task)).isEmpty();
         handOver(422, chair, username(professional));
+    }
+
+    @Test
+    void theRequesterCannotGetTheReviewOfTheirRequest() throws IOException {
+        Map<String, String> files = new HashMap<>();
+        for (String name : List.of("bpmn/requests/trip.bpmn", "forms/requests/ask-trip.form", "forms/requests/review-trip.form")) {
+            String text = new ClassPathResource("demo/release/" + name).getContentAsString(StandardCharsets.UTF_8);
+            files.put(name, text.replace("candidateGroups=\"director\"", "candidateGroups=\"director,professional,secretary\""));
+        }
+        activate(files);
+        Answer.of(mvc, 201, post("/api/requests")
+                .contentType("application/json")
+                .content(JsonMapper.shared().writeValueAsString(Map.of("type", "trip", "initiative", stage.initiative(), "data", Map.of("purpose", "Feria", "cost", 900_000))))
+                .with(as.person(professional)));
+        task = "/tasks/" + creation.open(stage).stream().filter(it -> it.form().equals("review-trip")).findFirst().orElseThrow().id();
+
+        assertThat(colleagues(stage.director(), task)).containsExactly(username(creation.member(stage, "SECRETARY")));
+        handOver(422, stage.director(), username(professional));
     }
 
     private List<String> colleagues(UUID person, String path) {
