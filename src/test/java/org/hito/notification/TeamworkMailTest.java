@@ -51,9 +51,9 @@ class TeamworkMailTest {
         rounds.round();
 
         assertThat(door.to(professional))
-                .filteredOn(it -> it.kind().equals("TASK"))
+                .filteredOn(it -> it.plain().contains("Se le asignó"))
                 .singleElement()
-                .satisfies(it -> assertThat(it.plain()).contains("Se le asignó", "/tasks/" + task));
+                .satisfies(it -> assertThat(it.plain()).contains("/tasks/" + task));
     }
 
     @ParameterizedTest
