@@ -33,7 +33,9 @@ class IncidentRepairs {
 
     /** Released clients retry jobs and external tasks without reasons. */
     boolean needsReasons(String id) {
-        return steps.find(id).filter(it -> !(it instanceof BlockedStep.External)).isPresent();
+        return steps.find(id)
+                .filter(it -> !(it instanceof BlockedStep.External))
+                .isPresent();
     }
 
     void retry(String id, @Nullable String grounds) {

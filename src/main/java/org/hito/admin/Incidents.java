@@ -41,7 +41,9 @@ public class Incidents {
             Models models,
             People people,
             MessageSource texts,
-            ExternalTasks externalTasks, BlockedSteps steps, RepairRules rules) {
+            ExternalTasks externalTasks,
+            BlockedSteps steps,
+            RepairRules rules) {
         this.jobs = jobs;
         this.modelIncidents = modelIncidents;
         this.models = models;

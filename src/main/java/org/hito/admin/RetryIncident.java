@@ -36,8 +36,9 @@ public class RetryIncident implements IncidentCommand<SentGrounds> {
 
     @Override
     public None execute(String incident, SentGrounds input, InputCheck check) {
-        String grounds =
-                repairs.needsReasons(incident) ? check.grounds(input.grounds()) : check.optionalGrounds(input.grounds());
+        String grounds = repairs.needsReasons(incident)
+                ? check.grounds(input.grounds())
+                : check.optionalGrounds(input.grounds());
         check.validate();
         repairs.retry(incident, grounds);
         return None.NONE;

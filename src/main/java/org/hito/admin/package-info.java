@@ -3,7 +3,23 @@
  * about an incomplete setup.
  */
 @ApplicationModule(
-        allowedDependencies = {"assessment", "audit", "audit :: *", "command", "document", "document :: *", "finance :: statement", "form", "identity", "identity :: *", "initiative", "modelling", "platform", "workflow", "workflow :: *"})
+        allowedDependencies = {
+            "assessment",
+            "audit",
+            "audit :: *",
+            "command",
+            "document",
+            "document :: *",
+            "finance :: statement",
+            "form",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "modelling",
+            "platform",
+            "workflow",
+            "workflow :: *"
+        })
 @Tables(owned = {"upkeep_*"})
 @ApiTag(ApiSubject.ADMINISTRATION)
 @NullMarked

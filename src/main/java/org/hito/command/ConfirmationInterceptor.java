@@ -42,8 +42,7 @@ class ConfirmationInterceptor implements HandlerInterceptor, WebMvcConfigurer {
                     .flatMap(it -> ofCommand(it, request))
                     .or(() -> ofMethod(method, pattern, request).map(ConfirmationInterceptor::page));
             if (question.isPresent()) {
-                throw new ModelAndViewDefiningException(
-                        question.get());
+                throw new ModelAndViewDefiningException(question.get());
             }
         }
         return true;

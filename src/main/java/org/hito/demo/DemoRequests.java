@@ -30,7 +30,13 @@ class DemoRequests implements DemoFeature {
     private final MyTasks tasks;
     private final CompleteTask complete;
 
-    DemoRequests(DemoTexts texts, DemoInitiatives initiatives, StartableProcesses processes, Commands commands, MyTasks tasks, CompleteTask complete) {
+    DemoRequests(
+            DemoTexts texts,
+            DemoInitiatives initiatives,
+            StartableProcesses processes,
+            Commands commands,
+            MyTasks tasks,
+            CompleteTask complete) {
         this.texts = texts;
         this.initiatives = initiatives;
         this.processes = processes;
@@ -42,7 +48,8 @@ class DemoRequests implements DemoFeature {
     /** Nothing if a folder of regional models has replaced the {@linkplain DemoRelease first release}. */
     @Override
     public List<Act> acts(LocalDate today) {
-        if (processes.active().stream().noneMatch(it -> it.key().equals(TYPE) && it.form().equals("ask-trip"))) {
+        if (processes.active().stream()
+                .noneMatch(it -> it.key().equals(TYPE) && it.form().equals("ask-trip"))) {
             return List.of();
         }
         Sample sample = texts.read("request.json", today, Sample.class);

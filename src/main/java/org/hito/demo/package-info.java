@@ -2,7 +2,39 @@
  * Builds the demonstration data by running the real use cases with a moved clock. No other module depends on it.
  */
 @ApplicationModule(
-        allowedDependencies = {"assessment :: *", "command", "council", "council :: *", "creation", "creation :: *", "document", "document :: *", "finance :: *", "firms", "firms :: *", "form", "form :: *", "identity", "identity :: *", "initiative", "operation", "operation :: *", "organisation", "organisation :: *", "platform", "project", "project :: *", "publication", "publication :: *", "request", "results", "results :: *", "spreadsheet :: *", "workflow", "workflow :: *"})
+        allowedDependencies = {
+            "assessment :: *",
+            "command",
+            "council",
+            "council :: *",
+            "creation",
+            "creation :: *",
+            "document",
+            "document :: *",
+            "finance :: *",
+            "firms",
+            "firms :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "operation",
+            "operation :: *",
+            "organisation",
+            "organisation :: *",
+            "platform",
+            "project",
+            "project :: *",
+            "publication",
+            "publication :: *",
+            "request",
+            "results",
+            "results :: *",
+            "spreadsheet :: *",
+            "workflow",
+            "workflow :: *"
+        })
 @Tables(owned = {"demo_*"})
 @NullMarked
 package org.hito.demo;

@@ -87,7 +87,11 @@ class TaskKind implements NoticeKind {
     @Override
     public Optional<News> news(Occasion occasion) {
         boolean open = tasks.at(occasion.fact("instance"), occasion.fact("element")).stream()
-                .anyMatch(it -> it.id().equals(occasion.subject()) && it.open() && Objects.equals(Objects.toString(it.assignee(), null), occasion.facts().get(ASSIGNEE)));
+                .anyMatch(it -> it.id().equals(occasion.subject())
+                        && it.open()
+                        && Objects.equals(
+                                Objects.toString(it.assignee(), null),
+                                occasion.facts().get(ASSIGNEE)));
         return open ? Optional.of(told(occasion)) : Optional.empty();
     }
 

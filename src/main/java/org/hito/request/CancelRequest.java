@@ -46,7 +46,8 @@ public class CancelRequest implements InputCommand<Request, SentGrounds, None> {
         UUID person = actor.person();
         return Permission.granted()
                 .unless(
-                        !person.equals(request.requester()) && !initiative.directors().contains(person),
+                        !person.equals(request.requester())
+                                && !initiative.directors().contains(person),
                         () -> new NotAllowed("problem.request-cancellers"))
                 .and(team.memberPermission(initiative));
     }

@@ -40,7 +40,14 @@ public class PutRequest implements ComposedTitles {
     private final MessageSource messages;
     private final Clock clock;
 
-    PutRequest(StepAnswers answers, RequestPapers papers, OpenItem openItem, Initiatives initiatives, Bodies bodies, MessageSource messages, Clock clock) {
+    PutRequest(
+            StepAnswers answers,
+            RequestPapers papers,
+            OpenItem openItem,
+            Initiatives initiatives,
+            Bodies bodies,
+            MessageSource messages,
+            Clock clock) {
         this.answers = answers;
         this.papers = papers;
         this.openItem = openItem;
@@ -67,10 +74,16 @@ public class PutRequest implements ComposedTitles {
                 number,
                 request.title(),
                 summary(question, steps.get(0)),
-                List.of(new Paper(text(PAPER, request.reference()), RequestPaper.path(request.id(), number), Sha256.hex(content))),
+                List.of(new Paper(
+                        text(PAPER, request.reference()),
+                        RequestPaper.path(request.id(), number),
+                        Sha256.hex(content))),
                 List.of(),
                 request.requester()));
-        papers.add(request, new RequestPaper(request.id(), number, item, content, clock.instant().truncatedTo(ChronoUnit.MICROS)));
+        papers.add(
+                request,
+                new RequestPaper(
+                        request.id(), number, item, content, clock.instant().truncatedTo(ChronoUnit.MICROS)));
         return item;
     }
 

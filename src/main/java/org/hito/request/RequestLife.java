@@ -35,7 +35,14 @@ class RequestLife {
     private final DeployedForms forms;
     private final Clock clock;
 
-    RequestLife(RequestTable table, RequestVotes votes, Processes processes, Models models, FormEntries entries, DeployedForms forms, Clock clock) {
+    RequestLife(
+            RequestTable table,
+            RequestVotes votes,
+            Processes processes,
+            Models models,
+            FormEntries entries,
+            DeployedForms forms,
+            Clock clock) {
         this.table = table;
         this.votes = votes;
         this.processes = processes;
@@ -76,7 +83,8 @@ class RequestLife {
     private void rename(Request request, TaskRow task) {
         if (entries.about(task.businessKey()).get(0).form().equals(task.form())) {
             entries.ofTask(task.id())
-                    .flatMap(it -> RequestSubject.of(forms.in(it.deployment(), it.form()).schema(), it.data()))
+                    .flatMap(it -> RequestSubject.of(
+                            forms.in(it.deployment(), it.form()).schema(), it.data()))
                     .ifPresent(it -> table.changeSubject(request.id(), it));
         }
     }
@@ -88,12 +96,14 @@ class RequestLife {
 
     @EventListener
     void on(InitiativeHeld event) {
-        table.openIn(event.initiative()).forEach(it -> processes.suspendBelow(it.type(), it.id().toString()));
+        table.openIn(event.initiative())
+                .forEach(it -> processes.suspendBelow(it.type(), it.id().toString()));
     }
 
     @EventListener
     void on(InitiativeResumed event) {
-        table.openIn(event.initiative()).forEach(it -> processes.activateBelow(it.type(), it.id().toString()));
+        table.openIn(event.initiative())
+                .forEach(it -> processes.activateBelow(it.type(), it.id().toString()));
     }
 
     private Instant now() {

@@ -131,13 +131,12 @@ class RequestPapers implements FrozenPapers, ReadablePapers, FrozenFiles, FinalD
     }
 
     private static Stream<File> files(List<FormValue> values) {
-        return values.stream()
-                .flatMap(value -> Stream.of(
-                                value.documents().stream()
-                                        .map(it -> new File(UUID.fromString(it.id()), it.name(), value.label())),
-                                files(value.inside()),
-                                value.rows().stream().flatMap(RequestPapers::files))
-                        .flatMap(it -> it));
+        return values.stream().flatMap(value -> Stream.of(
+                        value.documents().stream()
+                                .map(it -> new File(UUID.fromString(it.id()), it.name(), value.label())),
+                        files(value.inside()),
+                        value.rows().stream().flatMap(RequestPapers::files))
+                .flatMap(it -> it));
     }
 
     /** The request has moved on, so a second vote would change nothing. */

@@ -39,7 +39,14 @@ public class RequestProgress {
     private final AudienceMembers members;
     private final People people;
 
-    RequestProgress(Processes processes, Models models, InboxTasks inbox, MyTasks myTasks, TaskNames names, AudienceMembers members, People people) {
+    RequestProgress(
+            Processes processes,
+            Models models,
+            InboxTasks inbox,
+            MyTasks myTasks,
+            TaskNames names,
+            AudienceMembers members,
+            People people) {
         this.processes = processes;
         this.models = models;
         this.inbox = inbox;

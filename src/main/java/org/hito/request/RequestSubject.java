@@ -16,7 +16,10 @@ final class RequestSubject {
     static Optional<String> of(FormSchema form, ObjectNode answers) {
         return FormField.flatten(form.fields()).stream()
                 .filter(it -> it.type().isText() && it.validation().pattern() == null)
-                .map(it -> answers.path(it.key()).asString("").replaceAll("\\s+", " ").strip())
+                .map(it -> answers.path(it.key())
+                        .asString("")
+                        .replaceAll("\\s+", " ")
+                        .strip())
                 .filter(it -> !it.isEmpty())
                 .findFirst()
                 .map(RequestSubject::shortened);

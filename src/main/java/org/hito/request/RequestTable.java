@@ -34,7 +34,10 @@ public class RequestTable {
     }
 
     public Optional<Request> find(UUID id) {
-        return jdbc.sql("SELECT * FROM request WHERE id = ?").param(id).query(ROW).optional();
+        return jdbc.sql("SELECT * FROM request WHERE id = ?")
+                .param(id)
+                .query(ROW)
+                .optional();
     }
 
     /** The request whose process has this business key. */
@@ -64,7 +67,9 @@ public class RequestTable {
 
     /** The next number of the year. A lock instead of a sequence, so that a rejected form leaves no gap. */
     String nextReference() {
-        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('request.reference'))").query().singleRow();
+        jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('request.reference'))")
+                .query()
+                .singleRow();
         String prefix = "SOL-" + calendar.today().getYear() + "-";
         int last = jdbc.sql(
                         """

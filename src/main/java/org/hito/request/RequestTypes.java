@@ -56,7 +56,15 @@ public class RequestTypes {
     private final CurrentActor actor;
     private final StartForms forms;
 
-    RequestTypes(StartableProcesses processes, Models models, Team team, TaskGroups groups, InitiativeAccess access, Initiatives initiatives, CurrentActor actor, StartForms forms) {
+    RequestTypes(
+            StartableProcesses processes,
+            Models models,
+            Team team,
+            TaskGroups groups,
+            InitiativeAccess access,
+            Initiatives initiatives,
+            CurrentActor actor,
+            StartForms forms) {
         this.processes = processes;
         this.models = models;
         this.team = team;
@@ -127,8 +135,13 @@ public class RequestTypes {
         }
         TaskForms.Handed form = forms.blank(process, allowed.get(0));
         String description = models.documentation(process.definition(), process.key(), LocaleContextHolder.getLocale());
-        return Stream.of(
-                new RequestType(process.key(), name(process), description, allowed, form.schema().json(), form.readable()));
+        return Stream.of(new RequestType(
+                process.key(),
+                name(process),
+                description,
+                allowed,
+                form.schema().json(),
+                form.readable()));
     }
 
     private boolean starts(Team.Member member, StartableProcess process) {

@@ -55,7 +55,8 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
      * @param paper the page with the answers as the council received them
      * @param decision null until the council has decided
      */
-    public record RequestVote(int number, @Nullable UUID round, String paper, RoundStatus status, @Nullable Outcome decision) {}
+    public record RequestVote(
+            int number, @Nullable UUID round, String paper, RoundStatus status, @Nullable Outcome decision) {}
 
     /**
      * A request with its steps.
@@ -78,7 +79,14 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
     private final People people;
     private final Commands commands;
 
-    RequestViews(Requests requests, StepAnswers answers, RequestPapers papers, RequestVotes votes, Models models, People people, Commands commands) {
+    RequestViews(
+            Requests requests,
+            StepAnswers answers,
+            RequestPapers papers,
+            RequestVotes votes,
+            Models models,
+            People people,
+            Commands commands) {
         this.requests = requests;
         this.answers = answers;
         this.papers = papers;
@@ -90,7 +98,8 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
 
     public List<RequestSummary> summaries(List<Request> found) {
         Locale locale = LocaleContextHolder.getLocale();
-        Map<UUID, PersonView> requesters = people.all(found.stream().map(Request::requester).toList());
+        Map<UUID, PersonView> requesters =
+                people.all(found.stream().map(Request::requester).toList());
         return found.stream()
                 .map(it -> new RequestSummary(
                         it.id(),
@@ -116,7 +125,9 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
         return new RequestDetail(
                 summaries(List.of(request)).get(0),
                 request.grounds(),
-                follows ? answers.about(request.id().toString()) : papers.steps(shown.get(shown.size() - 1).paper()),
+                follows
+                        ? answers.about(request.id().toString())
+                        : papers.steps(shown.get(shown.size() - 1).paper()),
                 shown.stream()
                         .map(it -> new RequestVote(
                                 it.paper().number(),
@@ -132,10 +143,10 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
     public List<DoneStep> paper(Request request, String number) {
         return (requests.follows(request) ? votes.of(request.id()) : votes.readable(request.id()))
                 .stream()
-                .map(RequestVotes.Vote::paper)
-                .filter(it -> String.valueOf(it.number()).equals(number))
-                .findFirst()
-                .map(papers::steps)
-                .orElseThrow(() -> new NotFound(Requests.NOT_FOUND));
+                        .map(RequestVotes.Vote::paper)
+                        .filter(it -> String.valueOf(it.number()).equals(number))
+                        .findFirst()
+                        .map(papers::steps)
+                        .orElseThrow(() -> new NotFound(Requests.NOT_FOUND));
     }
 }

@@ -59,7 +59,9 @@ class RequestVotes implements ReadGrant {
                                 && last.stream().anyMatch(it -> it.end().outcome() != null),
                         () -> new StateMoved("problem.request-decided"))
                 .unless(
-                        last.stream().anyMatch(it -> it.held() || (it.open() && it.call().inSession())),
+                        last.stream()
+                                .anyMatch(it ->
+                                        it.held() || (it.open() && it.call().inSession())),
                         () -> new StateMoved("problem.request-in-session"));
     }
 

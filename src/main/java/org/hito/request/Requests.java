@@ -25,7 +25,13 @@ public class Requests implements SubjectLoader<Request> {
     private final MyTasks tasks;
     private final Past past;
 
-    Requests(RequestTable table, RequestVotes votes, InitiativeAccess access, TeamAccess team, MyTasks tasks, Past past) {
+    Requests(
+            RequestTable table,
+            RequestVotes votes,
+            InitiativeAccess access,
+            TeamAccess team,
+            MyTasks tasks,
+            Past past) {
         this.table = table;
         this.votes = votes;
         this.access = access;

@@ -51,7 +51,14 @@ public class StartRequest implements InputCommand<None, StartRequest.NewRequest,
     private final CurrentActor actor;
     private final Clock clock;
 
-    StartRequest(RequestTypes types, RequestTable table, StartForms startForms, FormCommands forms, Models models, CurrentActor actor, Clock clock) {
+    StartRequest(
+            RequestTypes types,
+            RequestTable table,
+            StartForms startForms,
+            FormCommands forms,
+            Models models,
+            CurrentActor actor,
+            Clock clock) {
         this.types = types;
         this.table = table;
         this.startForms = startForms;

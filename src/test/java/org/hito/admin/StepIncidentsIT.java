@@ -96,7 +96,8 @@ class StepIncidentsIT extends ReleaseTestBase {
         assertThat(logged("upkeep.step-skipped")).contains("Revisión jurídica", GROUNDS);
         assertThat(records.in(Set.of(AuditStream.initiative(stage.initiative())), Set.of("step-waiver")))
                 .isEmpty();
-        assertThat(history.of(List.of(stage.initiative().toString()), List.of())).isEmpty();
+        assertThat(history.of(List.of(stage.initiative().toString()), List.of()))
+                .isEmpty();
     }
 
     @Test
@@ -111,13 +112,15 @@ class StepIncidentsIT extends ReleaseTestBase {
         assertThat(page(stage.director(), task))
                 .contains("value=\"assess-environment\"")
                 .doesNotContain("value=\"review\"");
-        assertThatThrownBy(() -> creation.work(stage, data -> data.putArray("reopen").add("review")))
+        assertThatThrownBy(() ->
+                        creation.work(stage, data -> data.putArray("reopen").add("review")))
                 .isInstanceOf(FormInvalid.class);
     }
 
     @Test
     void aReopenedStepWithoutItsFormCanBeSkippedOrMigrated() {
-        Map<String, String> complete = withPause().step(FIRST, "review", DIRECTOR).files();
+        Map<String, String> complete =
+                withPause().step(FIRST, "review", DIRECTOR).files();
         activateUnchecked(complete);
         List<Stage> stages = List.of(creation.registered(), creation.registered());
         for (Stage stage : stages) {
@@ -182,8 +185,8 @@ class StepIncidentsIT extends ReleaseTestBase {
         Stage stage = creation.registered();
         creation.workUntil(stage, "submit-milestone");
         Map<String, Object> answers = new HashMap<>();
-        assertThatThrownBy(() -> creation.work(stage, data -> data.properties()
-                        .forEach(it -> answers.put(it.getKey(), it.getValue()))))
+        assertThatThrownBy(() -> creation.work(
+                        stage, data -> data.properties().forEach(it -> answers.put(it.getKey(), it.getValue()))))
                 .isInstanceOf(RuntimeException.class);
         fail(stage.director(), creation.open(stage).get(0).id(), answers);
 
@@ -253,9 +256,13 @@ class StepIncidentsIT extends ReleaseTestBase {
 
     private JsonNode incident(Stage stage) {
         return JSON.readTree(Answer.of(
-                        mvc, 200, get("/api/incidents").header("Accept-Language", "es").with(as.person(admin))))
+                        mvc,
+                        200,
+                        get("/api/incidents").header("Accept-Language", "es").with(as.person(admin))))
                 .valueStream()
-                .filter(it -> it.path("initiative").asString("").equals(stage.initiative().toString()))
+                .filter(it -> it.path("initiative")
+                        .asString("")
+                        .equals(stage.initiative().toString()))
                 .findFirst()
                 .orElse(MissingNode.getInstance());
     }

@@ -42,7 +42,8 @@ class DiagramsIT extends ReleaseTestBase {
             assertThat(border(page, "CallActivity_Mobilisation"))
                     .isEqualTo(border(page, "CallActivity_Strategy"))
                     .isGreaterThanOrEqualTo(2 * border(page, "UserTask_RecordLaunch"));
-            assertThat(style(page, "StartEvent_InitiativeHeld", "circle", "strokeDasharray")).isNotEqualTo("none");
+            assertThat(style(page, "StartEvent_InitiativeHeld", "circle", "strokeDasharray"))
+                    .isNotEqualTo("none");
             assertThat(style(page, "Gateway_StrategyResolution", "path", "fill"))
                     .isEqualTo(style(page, "Gateway_StrategyResolution", "polygon", "stroke"));
             assertThat(style(page, "UserTask_RecordLaunch", "rect", "fill"))
@@ -60,15 +61,20 @@ class DiagramsIT extends ReleaseTestBase {
             Page page = director.open("/performance?model=phase-mobilisation" + compare).page;
             page.waitForFunction("document.querySelectorAll('.diagram-notes [data-note]').length === 0");
 
-            assertThat(page.locator(".djs-overlay [data-note=UserTask_IdentifyActors]").count()).isEqualTo(2);
+            assertThat(page.locator(".djs-overlay [data-note=UserTask_IdentifyActors]")
+                            .count())
+                    .isEqualTo(2);
             assertThat(page.locator(".djs-overlay .is-path").allInnerTexts()).contains("100\u00a0%");
             director.mustBeSound();
         }
         Stage other = creation.registered();
         try (Visitor director = director(other, ColorScheme.LIGHT)) {
-            director.open("/tasks/" + creation.open(other).get(0).id()).press("a[href$='/hand-over']").mustBeSound();
+            director.open("/tasks/" + creation.open(other).get(0).id())
+                    .press("a[href$='/hand-over']")
+                    .mustBeSound();
             director.page.check("[name=person]");
-            assertThat(director.press("form[action$='/hand-over'] button").text()).contains("Pasó la tarea");
+            assertThat(director.press("form[action$='/hand-over'] button").text())
+                    .contains("Pasó la tarea");
         }
     }
 
@@ -97,18 +103,23 @@ class DiagramsIT extends ReleaseTestBase {
         try (Visitor admin = Visitor.withSession(port, screen, as.session("admin"))) {
             for (String model : List.of("founding", "phase-implementation")) {
                 Page page = admin.open("/performance?model=" + model).page;
-                page.waitForSelector(".diagram-wait", new Page.WaitForSelectorOptions().setState(WaitForSelectorState.DETACHED));
+                page.waitForSelector(
+                        ".diagram-wait", new Page.WaitForSelectorOptions().setState(WaitForSelectorState.DETACHED));
 
                 String xml = models.xml(model, Locale.forLanguageTag(language)).orElseThrow();
                 assertThat(page.locator(".djs-label tspan").allTextContents())
                         .isNotEmpty()
-                        .allSatisfy(line -> assertThat(xml).containsPattern("[\" ]" + Pattern.quote(line.strip()) + "[\" ]"));
+                        .allSatisfy(line ->
+                                assertThat(xml).containsPattern("[\" ]" + Pattern.quote(line.strip()) + "[\" ]"));
             }
         }
     }
 
     private Visitor director(Stage stage, ColorScheme theme) {
-        return Visitor.withSession(port, new Visitor.Screen("es", theme, 1280, true), as.cookie(stage.director()).getValue());
+        return Visitor.withSession(
+                port,
+                new Visitor.Screen("es", theme, 1280, true),
+                as.cookie(stage.director()).getValue());
     }
 
     private static double border(Page page, String element) {
@@ -120,6 +131,7 @@ class DiagramsIT extends ReleaseTestBase {
     }
 
     private static Locator shape(Page page, String element, String part) {
-        return page.locator("[data-element-id=" + element + "] > .djs-visual > " + part).first();
+        return page.locator("[data-element-id=" + element + "] > .djs-visual > " + part)
+                .first();
     }
 }

@@ -77,7 +77,8 @@ class OwnProcessIT extends ReleaseTestBase {
             professional.press("a[href*='/requests/new/']").mustBeSound();
             professional.page.fill("[name=purpose]", "Feria del cacao");
             professional.page.fill("[name=amount]", "8000000");
-            String request = professional.press("button.btn-primary[value=complete]").path();
+            String request =
+                    professional.press("button.btn-primary[value=complete]").path();
             professional.mustBeSound();
 
             director.open("/inbox").press("main a:has-text('Revisar la solicitud')");
@@ -112,7 +113,9 @@ class OwnProcessIT extends ReleaseTestBase {
     }
 
     private static String draftRelease(Visitor admin) {
-        return admin.open("/model-releases").press("form[action$='/drafts'] button").path();
+        return admin.open("/model-releases")
+                .press("form[action$='/drafts'] button")
+                .path();
     }
 
     private void approveAndActivate(Visitor admin, String release, String change) {

@@ -61,12 +61,16 @@ class RequestsTest extends ReleaseTestBase {
         String path = "/requests/" + started.path("id").asString();
         assertThat(started.path("reference").asString()).matches("SOL-\\d{4}-\\d{3}");
         assertThat(started.path("status").asString()).isEqualTo("OPEN");
-        assertThat(task(stage.director(), "review-trip").orElseThrow().path("subject").asString())
+        assertThat(task(stage.director(), "review-trip")
+                        .orElseThrow()
+                        .path("subject")
+                        .asString())
                 .endsWith("Feria <b>grande</b>");
 
         review(stage.director(), "BACK");
         assertThat(task(stage.director(), "ask-trip")).isEmpty();
-        assertThat(page(professional, "/tasks/" + taskId(professional, "ask-trip"))).contains("Falta la agenda");
+        assertThat(page(professional, "/tasks/" + taskId(professional, "ask-trip")))
+                .contains("Falta la agenda");
         complete(professional, "ask-trip", Map.of("purpose", "Feria con agenda", "cost", SMALL));
         review(stage.director(), "APPROVE");
 
@@ -75,10 +79,12 @@ class RequestsTest extends ReleaseTestBase {
         assertThat(ended.path("outcome").asString()).isEqualTo("Aprobado");
         assertThat(ended.path("subject").asString()).isEqualTo("Feria con agenda");
         assertThat(page(professional, path)).contains("Aprobado", "data-diagram", "Feria con agenda");
-        assertThat(page(professional, list())).contains(started.path("reference").asString(), "Solicitar un viaje");
+        assertThat(page(professional, list()))
+                .contains(started.path("reference").asString(), "Solicitar un viaje");
         assertThat(read(professional, "/api/search?q=agenda").toString()).contains(path);
         assertThat(read(professional, "/api/tables/requests.json").toString()).contains("Feria con agenda");
-        assertThat(read(professional, "/api/initiatives/" + stage.initiative() + "/history?limit=200").toString())
+        assertThat(read(professional, "/api/initiatives/" + stage.initiative() + "/history?limit=200")
+                        .toString())
                 .contains("request.started", "request.revised", "request.ended", "Falta la agenda");
     }
 
@@ -86,12 +92,17 @@ class RequestsTest extends ReleaseTestBase {
     void theCouncilReadsWhatWasPutToItAndNothingBefore() {
         String file = creation.upload(stage);
         String path = "/requests/"
-                + send(201, professional, "/api/requests", body(Map.of("purpose", "Misión", "cost", LARGE, "quotes", List.of(file))))
+                + send(
+                                201,
+                                professional,
+                                "/api/requests",
+                                body(Map.of("purpose", "Misión", "cost", LARGE, "quotes", List.of(file))))
                         .path("id")
                         .asString();
         UUID chair = creation.chair(stage);
         Answer.of(mvc, 404, get("/api" + path).with(as.person(chair)));
-        assertThat(read(chair, "/api/initiatives/" + stage.initiative() + "/history?limit=200").toString())
+        assertThat(read(chair, "/api/initiatives/" + stage.initiative() + "/history?limit=200")
+                        .toString())
                 .doesNotContain("Misión");
 
         review(stage.director(), "APPROVE");
@@ -110,14 +121,17 @@ class RequestsTest extends ReleaseTestBase {
     }
 
     @ParameterizedTest
-    @EnumSource(value = Vote.class, names = {"RETURN", "REJECT"})
+    @EnumSource(
+            value = Vote.class,
+            names = {"RETURN", "REJECT"})
     void withoutApprovalTheRequestIsDenied(Vote vote) {
         String id = start(201, professional, LARGE).path("id").asString();
         review(stage.director(), "APPROVE");
 
         creation.council(stage, vote);
 
-        assertThat(read(professional, "/api/requests/" + id).path("outcome").asString()).isEqualTo("Negado");
+        assertThat(read(professional, "/api/requests/" + id).path("outcome").asString())
+                .isEqualTo("Negado");
     }
 
     @Test
@@ -127,7 +141,11 @@ class RequestsTest extends ReleaseTestBase {
 
         assertThat(task(stage.director(), "review-trip")).isEmpty();
         String review = taskId(chair, "review-trip");
-        send(404, stage.director(), "/api/tasks/" + review + "/complete", Map.of("data", Map.of("verdict", "APPROVE", "reasons", "Sí")));
+        send(
+                404,
+                stage.director(),
+                "/api/tasks/" + review + "/complete",
+                Map.of("data", Map.of("verdict", "APPROVE", "reasons", "Sí")));
         assertThat(page(chair, "/requests/" + id)).contains("/tasks/" + review);
         review(chair, "DENY");
 
@@ -177,9 +195,14 @@ class RequestsTest extends ReleaseTestBase {
         String id = start(201, professional, LARGE).path("id").asString();
         review(stage.director(), "APPROVE");
 
-        send(200, stage.director(), "/api/initiatives/" + stage.initiative() + "/withdraw", Map.of("grounds", "Sin empresas"));
+        send(
+                200,
+                stage.director(),
+                "/api/initiatives/" + stage.initiative() + "/withdraw",
+                Map.of("grounds", "Sin empresas"));
 
-        assertThat(read(stage.director(), "/api/requests/" + id).path("status").asString()).isEqualTo("CANCELLED");
+        assertThat(read(stage.director(), "/api/requests/" + id).path("status").asString())
+                .isEqualTo("CANCELLED");
         start(409, professional, SMALL);
     }
 
@@ -204,13 +227,16 @@ class RequestsTest extends ReleaseTestBase {
         files.put(
                 MODEL,
                 files.get(MODEL)
-                        .replace("sourceRef=\"StartEvent_Requested\" targetRef=\"UserTask_ReviewTrip\"", "sourceRef=\"StartEvent_Requested\" targetRef=\"Gateway_Limit\"")
+                        .replace(
+                                "sourceRef=\"StartEvent_Requested\" targetRef=\"UserTask_ReviewTrip\"",
+                                "sourceRef=\"StartEvent_Requested\" targetRef=\"Gateway_Limit\"")
                         .replace("director,professional,secretary", "professional")
                         .replaceAll("<bpmn:(incoming|outgoing)>.*?</bpmn:\\1>", ""));
         activateUnchecked(files);
         try {
             start(403, stage.director(), SMALL);
-            assertThat(start(201, professional, SMALL).path("outcome").asString()).isEqualTo("Aprobado");
+            assertThat(start(201, professional, SMALL).path("outcome").asString())
+                    .isEqualTo("Aprobado");
         } finally {
             activateUnchecked(trip());
         }
@@ -235,18 +261,33 @@ class RequestsTest extends ReleaseTestBase {
         String form = list() + "/new/trip";
         assertThat(page(professional, form)).contains("¿Para qué es el viaje?");
 
-        assertThat(Answer.of(mvc, 422, post(form).param("purpose", "Rueda de negocios").with(as.visitor(professional))))
+        assertThat(Answer.of(
+                        mvc,
+                        422,
+                        post(form).param("purpose", "Rueda de negocios").with(as.visitor(professional))))
                 .contains("Rueda de negocios");
-        Answer.of(mvc, 302, post(form).param("purpose", "Rueda de negocios").param("cost", "1.200.000").with(as.visitor(professional)));
+        Answer.of(
+                mvc,
+                302,
+                post(form)
+                        .param("purpose", "Rueda de negocios")
+                        .param("cost", "1.200.000")
+                        .with(as.visitor(professional)));
 
         assertThat(page(professional, list())).contains("Rueda de negocios");
     }
 
     private static Map<String, String> trip() {
         Map<String, String> files = new HashMap<>();
-        for (String name : List.of(MODEL, "forms/requests/ask-trip.form", "forms/requests/review-trip.form", "i18n/forms_en.properties", "i18n/models_en.properties")) {
+        for (String name : List.of(
+                MODEL,
+                "forms/requests/ask-trip.form",
+                "forms/requests/review-trip.form",
+                "i18n/forms_en.properties",
+                "i18n/models_en.properties")) {
             try {
-                files.put(name, new ClassPathResource("demo/release/" + name).getContentAsString(StandardCharsets.UTF_8));
+                files.put(
+                        name, new ClassPathResource("demo/release/" + name).getContentAsString(StandardCharsets.UTF_8));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -256,7 +297,11 @@ class RequestsTest extends ReleaseTestBase {
 
     private UUID join(String role) {
         UUID person = creation.person("colleague", role);
-        send(201, stage.director(), "/api/initiatives/" + stage.initiative() + "/team", Map.of("person", "colleague-" + person, "role", role));
+        send(
+                201,
+                stage.director(),
+                "/api/initiatives/" + stage.initiative() + "/team",
+                Map.of("person", "colleague-" + person, "role", role));
         return person;
     }
 

@@ -39,7 +39,8 @@ class IncidentPages {
         model.addAttribute("room", room);
         model.addAttribute("mayRetry", all.stream().anyMatch(it -> !it.may().isEmpty()));
         model.addAttribute(
-                "assignees", all.stream().anyMatch(it -> it.may().contains("reassign")) ? assignees.people() : List.of());
+                "assignees",
+                all.stream().anyMatch(it -> it.may().contains("reassign")) ? assignees.people() : List.of());
         return "upkeep/incidents";
     }
 

@@ -45,7 +45,14 @@ public class ProcessPerformance {
     private final Models models;
     private final Clock clock;
 
-    ProcessPerformance(PerformanceScope scopes, TimesOfSteps times, ProcessStatistics statistics, ModelBranches branches, ReleaseNumbers releaseNumbers, Models models, Clock clock) {
+    ProcessPerformance(
+            PerformanceScope scopes,
+            TimesOfSteps times,
+            ProcessStatistics statistics,
+            ModelBranches branches,
+            ReleaseNumbers releaseNumbers,
+            Models models,
+            Clock clock) {
         this.scopes = scopes;
         this.times = times;
         this.statistics = statistics;
@@ -85,9 +92,13 @@ public class ProcessPerformance {
         return definitions;
     }
 
-    private ReleaseMetrics metrics(String process, Scope scope, @Nullable Integer release, List<Definition> definitions) {
+    private ReleaseMetrics metrics(
+            String process, Scope scope, @Nullable Integer release, List<Definition> definitions) {
         return new ReleaseMetrics(
-                release, definitions.get(0).version(), steps(process, scope, definitions), paths(process, scope, definitions));
+                release,
+                definitions.get(0).version(),
+                steps(process, scope, definitions),
+                paths(process, scope, definitions));
     }
 
     /** The tasks and calls of the newest definition, and every other element that has a number to show. */
@@ -120,8 +131,9 @@ public class ProcessPerformance {
 
     /** The paths of the newest definition, and the earlier ones that have a number to show. */
     private List<PathMetrics> paths(String process, Scope scope, List<Definition> definitions) {
-        List<Branch> all =
-                definitions.stream().flatMap(it -> branches.of(it.id()).stream()).toList();
+        List<Branch> all = definitions.stream()
+                .flatMap(it -> branches.of(it.id()).stream())
+                .toList();
         List<Passages> passages = statistics.passages(process, scope.runs(), all);
         Set<List<String>> listed = new HashSet<>();
         List<PathMetrics> paths = new ArrayList<>();
@@ -138,7 +150,9 @@ public class ProcessPerformance {
 
     private PathMetrics path(Branch branch, List<Passages> passages, Disclosure disclosure) {
         Map<@Nullable String, Count> byFlow = new HashMap<>();
-        passages.stream().filter(it -> it.source().equals(branch.source())).forEach(it -> byFlow.put(it.flow(), it.count()));
+        passages.stream()
+                .filter(it -> it.source().equals(branch.source()))
+                .forEach(it -> byFlow.put(it.flow(), it.count()));
         Count total = Objects.requireNonNullElse(byFlow.remove(null), Count.NONE);
         Count taken = byFlow.getOrDefault(branch.flow(), Count.NONE);
         boolean shown = disclosure.showsChoice(List.copyOf(byFlow.values()));

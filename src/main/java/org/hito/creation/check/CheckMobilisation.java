@@ -37,9 +37,10 @@ public class CheckMobilisation {
     public boolean execute(UUID initiative, int round, String processDefinitionId) {
         var kinds = ActorKindsPolicy.check(
                 register.of(initiative).stream().map(RegisteredActor::actor).toList());
-        List<Reason> missing = kinds.met() || entries.newest(initiative, "identify-actors").isPresent()
-                ? kinds.reasons().stream().map(Reason::of).toList()
-                : List.of(NotAssessed.of("MEMBER_KINDS"));
+        List<Reason> missing =
+                kinds.met() || entries.newest(initiative, "identify-actors").isPresent()
+                        ? kinds.reasons().stream().map(Reason::of).toList()
+                        : List.of(NotAssessed.of("MEMBER_KINDS"));
         PhaseCheck actorKinds =
                 new PhaseCheck(PhaseCheck.Kind.ACTOR_KINDS, kinds.met(), missing, missing, "actor-kinds", List.of());
         checks.keep(initiative, Phase.MOBILISATION, round, actorKinds, Map.of("missing", kinds.missing()));

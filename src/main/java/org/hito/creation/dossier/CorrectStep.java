@@ -72,7 +72,9 @@ class CorrectStep {
         return Permission.granted()
                 .unless(!mine.contains(step.task()), () -> new NotAllowed("problem.correction-not-yours"))
                 .and(BeforeSubmission.permission(initiative, phase))
-                .unless(isOneOfSeveral(step) || !forms.follows(step.form()), () -> new StateMoved("problem.correction-has-followed"))
+                .unless(
+                        isOneOfSeveral(step) || !forms.follows(step.form()),
+                        () -> new StateMoved("problem.correction-has-followed"))
                 .unless(
                         step.form().equals(ADVISED) && advised(initiative, phase),
                         () -> new StateMoved("problem.correction-advised"));

@@ -53,7 +53,8 @@ public class RequestOpinions {
             AskAdvisers askAdvisers,
             WorkingDays days,
             MessageSource messages,
-            Clock clock, StepAnswers answers) {
+            Clock clock,
+            StepAnswers answers) {
         this.initiatives = initiatives;
         this.dossiers = dossiers;
         this.frozen = frozen;
@@ -103,8 +104,9 @@ public class RequestOpinions {
                                     word(it, "deliverable"),
                                     word(it, "owner"))));
         });
-        List<DoneStep> own = answers.own(
-                dossiers.of(initiative, phase).stream().map(Dossiers.Step::entry).toList());
+        List<DoneStep> own = answers.own(dossiers.of(initiative, phase).stream()
+                .map(Dossiers.Step::entry)
+                .toList());
         if (!own.isEmpty()) {
             lines.add(text("creation.advice.steps"));
             own.forEach(it -> lines.addAll(it.lines()));

@@ -53,7 +53,9 @@ public class VoteWait {
                 .filter(it -> submitted.contains(it.businessKey()))
                 .collect(Collectors.toMap(
                         TaskRow::id,
-                        it -> text("creation.vote-waits", PhaseModels.of(it.partOf()).milestone())));
+                        it -> text(
+                                "creation.vote-waits",
+                                PhaseModels.of(it.partOf()).milestone())));
     }
 
     private Optional<String> sentence(String key, UUID initiative, Phase phase) {

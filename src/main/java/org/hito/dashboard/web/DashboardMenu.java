@@ -21,7 +21,14 @@ class DashboardMenu {
     @Bean
     MenuEntry initiativesMenuEntry() {
         return MenuEntry.of(MenuSection.INITIATIVES, 10, "menu.initiatives", "/initiatives")
-                .including("/cockpit", "/indicators", "/contributions", "/representations", "/goal-links", "/letters", "/requests");
+                .including(
+                        "/cockpit",
+                        "/indicators",
+                        "/contributions",
+                        "/representations",
+                        "/goal-links",
+                        "/letters",
+                        "/requests");
     }
 
     @Bean

@@ -41,7 +41,13 @@ public class SubmitRelease implements InputCommand<ModelRelease, SentGrounds, Su
     private final Doubts doubts;
 
     SubmitRelease(
-            ModelReleases releases, ReleaseQuestion question, Bodies bodies, PutToVote putToVote, RoundList rounds, ReleaseComparison comparison, Doubts doubts) {
+            ModelReleases releases,
+            ReleaseQuestion question,
+            Bodies bodies,
+            PutToVote putToVote,
+            RoundList rounds,
+            ReleaseComparison comparison,
+            Doubts doubts) {
         this.releases = releases;
         this.question = question;
         this.bodies = bodies;

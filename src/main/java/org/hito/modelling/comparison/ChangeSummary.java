@@ -44,7 +44,9 @@ final class ChangeSummary {
                 summary.put(file.file(), file.with(group(file)));
             }
         }
-        differences.stream().filter(it -> isTranslation(it) && it.status() != Status.UNREADABLE).forEach(this::distribute);
+        differences.stream()
+                .filter(it -> isTranslation(it) && it.status() != Status.UNREADABLE)
+                .forEach(this::distribute);
         return List.copyOf(summary.values());
     }
 
@@ -65,11 +67,15 @@ final class ChangeSummary {
         }
         List<Change> changes = file.status() != Status.CHANGED
                 ? file.changes()
-                : FileSet.ifReadable(() -> new ProcessSummary(before.process(name), after.process(name), file.changes(), wording).changes())
+                : FileSet.ifReadable(() -> new ProcessSummary(
+                                        before.process(name), after.process(name), file.changes(), wording)
+                                .changes())
                         .orElse(file.changes());
         List<Change> steps = changes.stream().map(it -> withQuestions(name, it)).toList();
         file.changes().forEach(it -> form(name, it).ifPresent(form -> summary.remove(form.file())));
-        return file.status() == Status.CHANGED ? (steps.isEmpty() ? file.changes() : steps) : List.of(whole(file, steps));
+        return file.status() == Status.CHANGED
+                ? (steps.isEmpty() ? file.changes() : steps)
+                : List.of(whole(file, steps));
     }
 
     private Change whole(FileChanges file, List<Change> parts) {
@@ -112,16 +118,21 @@ final class ChangeSummary {
     }
 
     private List<Change> byThreshold(List<Change> rules) {
-        return rules.stream().collect(Collectors.groupingBy(this::threshold, LinkedHashMap::new, Collectors.toList()))
-                .values().stream()
-                .map(group -> group.size() == 1 ? group.get(0) : new Change(
-                        Status.CHANGED,
-                        group.get(0).element(),
-                        wording.text("threshold", group.size()),
-                        group.stream()
-                                .flatMap(rule -> rule.details().stream()
-                                        .map(it -> new Detail(rule.title() + " · " + it.label(), it.before(), it.after())))
-                                .toList()))
+        return rules.stream()
+                .collect(Collectors.groupingBy(this::threshold, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(group -> group.size() == 1
+                        ? group.get(0)
+                        : new Change(
+                                Status.CHANGED,
+                                group.get(0).element(),
+                                wording.text("threshold", group.size()),
+                                group.stream()
+                                        .flatMap(rule -> rule.details().stream()
+                                                .map(it -> new Detail(
+                                                        rule.title() + " · " + it.label(), it.before(), it.after())))
+                                        .toList()))
                 .toList();
     }
 
@@ -143,7 +154,8 @@ final class ChangeSummary {
         List<Change> own = new ArrayList<>();
         for (Change text : bundle.changes()) {
             String key = text.element();
-            Detail detail = new Detail(wording.text("english"), null, english.getOrDefault(key, wording.text("not-set")));
+            Detail detail =
+                    new Detail(wording.text("english"), null, english.getOrDefault(key, wording.text("not-set")));
             if (oldKeys.contains(key) == newKeys.contains(key) && !attach(key, detail)) {
                 own.add(text);
             }
@@ -165,9 +177,11 @@ final class ChangeSummary {
         for (FileChanges file : summary.values()) {
             for (Change change : file.changes()) {
                 if ((key + ".").startsWith(file.textPrefix() + "." + change.element() + ".")) {
-                    summary.put(file.file(), file.with(file.changes().stream()
-                            .map(it -> it.equals(change) ? plus(it, translation) : it)
-                            .toList()));
+                    summary.put(
+                            file.file(),
+                            file.with(file.changes().stream()
+                                    .map(it -> it.equals(change) ? plus(it, translation) : it)
+                                    .toList()));
                     return true;
                 }
             }
@@ -176,6 +190,7 @@ final class ChangeSummary {
     }
 
     private static Change plus(Change change, Detail detail) {
-        return change.with(Stream.concat(change.details().stream(), Stream.of(detail)).toList());
+        return change.with(
+                Stream.concat(change.details().stream(), Stream.of(detail)).toList());
     }
 }

@@ -71,7 +71,9 @@ record FileSet(Map<String, byte[]> files, Wording wording) {
     /** The Spanish texts of a model or a form by their keys. A missing or broken file has none. */
     Map<String, String> spanish(String file) {
         try {
-            return files.containsKey(file) ? EnglishOfRegion.spanish(new TreeMap<>(Map.of(file, content(file)))) : Map.of();
+            return files.containsKey(file)
+                    ? EnglishOfRegion.spanish(new TreeMap<>(Map.of(file, content(file))))
+                    : Map.of();
         } catch (RuntimeException broken) {
             return Map.of();
         }

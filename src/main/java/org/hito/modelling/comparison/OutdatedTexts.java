@@ -28,7 +28,8 @@ record OutdatedTexts(
         return differences.stream()
                 .filter(it -> it.status() == Status.CHANGED)
                 .flatMap(it -> Stream.concat(
-                        translations(it), FileSet.ifReadable(() -> numbers(it.file()).toList()).orElse(List.of()).stream()))
+                        translations(it),
+                        FileSet.ifReadable(() -> numbers(it.file()).toList()).orElse(List.of()).stream()))
                 .distinct()
                 .toList();
     }
@@ -39,8 +40,11 @@ record OutdatedTexts(
         new TreeMap<>(after.spanish(file.file())).forEach((key, spanish) -> {
             String was = Objects.toString(oldEnglish.apply(key), "");
             String is = Objects.toString(newEnglish.apply(key), "");
-            if (!spanish.equals(original.getOrDefault(key, spanish)) && !was.isEmpty() && (is.isEmpty() || is.equals(was))) {
-                String element = key.substring(Math.min(key.length(), file.textPrefix().length() + 1));
+            if (!spanish.equals(original.getOrDefault(key, spanish))
+                    && !was.isEmpty()
+                    && (is.isEmpty() || is.equals(was))) {
+                String element =
+                        key.substring(Math.min(key.length(), file.textPrefix().length() + 1));
                 warnings.add(warning(file.file(), element, is.isEmpty() ? "english-missing" : "english", spanish, was));
             }
         });
@@ -96,7 +100,8 @@ record OutdatedTexts(
     private boolean mentions(String text, String number) {
         List<String> words = List.of(text.toLowerCase(Locale.ROOT).split("\\P{L}+"));
         return ChangeSummary.numbers(text.replaceAll("[.,](?=\\d{3}\\b)", "")).contains(number)
-                || Stream.of(after.wording().textOr("number." + number, number).split(",")).anyMatch(words::contains);
+                || Stream.of(after.wording().textOr("number." + number, number).split(","))
+                        .anyMatch(words::contains);
     }
 
     private ReleaseWarning warning(String file, String element, String key, Object... arguments) {

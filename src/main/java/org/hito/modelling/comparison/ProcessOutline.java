@@ -76,13 +76,14 @@ final class ProcessOutline {
 
     List<Link> links() {
         return nodes.values().stream()
-                .flatMap(node -> outgoing(node).stream().map(flow -> new Link(
-                        node.getAttribute("id"),
-                        flow.getAttribute("targetRef"),
-                        isDefault(node, flow) + " " + flowValues(flow),
-                        isDefault(node, flow),
-                        flow.getAttribute("name"),
-                        flowValues(flow).getOrDefault("conditionExpression", ""))))
+                .flatMap(node -> outgoing(node).stream()
+                        .map(flow -> new Link(
+                                node.getAttribute("id"),
+                                flow.getAttribute("targetRef"),
+                                isDefault(node, flow) + " " + flowValues(flow),
+                                isDefault(node, flow),
+                                flow.getAttribute("name"),
+                                flowValues(flow).getOrDefault("conditionExpression", ""))))
                 .toList();
     }
 
@@ -150,10 +151,14 @@ final class ProcessOutline {
     private String describe(String key, String value) {
         return switch (key) {
             case "name", "documentation" -> value;
-            case "camunda.candidateGroups", "camunda.candidateStarterGroups", "camunda.properties.property.recipients" ->
+            case "camunda.candidateGroups",
+                    "camunda.candidateStarterGroups",
+                    "camunda.properties.property.recipients" ->
                 Stream.of(value.split(","))
                         .map(String::strip)
-                        .map(it -> wording.textOr("role." + it, wording.messageOr("analysis.done-by." + it, wording.text("own-group", it))))
+                        .map(it -> wording.textOr(
+                                "role." + it,
+                                wording.messageOr("analysis.done-by." + it, wording.text("own-group", it))))
                         .collect(Collectors.joining(", "));
             case "camunda.formRef" -> wording.quote(formTitles.getOrDefault(value, value));
             case "camunda.decisionRef" -> wording.quote(wording.messageOr("DecisionTable." + value, value));

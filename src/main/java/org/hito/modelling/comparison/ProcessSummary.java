@@ -57,15 +57,22 @@ final class ProcessSummary {
                 continue;
             }
             List<Detail> details = new ArrayList<>(change.details());
-            boolean showsPath = displaced.contains(id) ? !rerouted.isEmpty() || from(newLinks, id).size() > 1 : rerouted.contains(id);
+            boolean showsPath = displaced.contains(id)
+                    ? !rerouted.isEmpty() || from(newLinks, id).size() > 1
+                    : rerouted.contains(id);
             if (!showsPath) {
                 details.removeIf(it -> it.label().equals(wording.label("next")));
             }
             if (displaced.contains(id) && change.status() != Status.REMOVED) {
-                position(after, newLinks, id).ifPresent(place -> details.add(0, new Detail(
-                        wording.label("position"),
-                        moved.contains(id) ? position(before, oldLinks, id).orElse(null) : null,
-                        place)));
+                position(after, newLinks, id)
+                        .ifPresent(place -> details.add(
+                                0,
+                                new Detail(
+                                        wording.label("position"),
+                                        moved.contains(id)
+                                                ? position(before, oldLinks, id).orElse(null)
+                                                : null,
+                                        place)));
                 changes.stream()
                         .filter(it -> owner(it).equals(Optional.of(id)) && isWorthListing(it))
                         .forEach(it -> details.add(it.asDetail()));
@@ -80,13 +87,15 @@ final class ProcessSummary {
     /** A step has moved if the rest of the process agrees better once the step and its gateways are ignored. */
     private void detectMoves() {
         List<Part> tasks = after.outline().parts().stream()
-                .filter(it -> before.type(it.id()).equals("userTask") && after.type(it.id()).equals("userTask"))
+                .filter(it -> before.type(it.id()).equals("userTask")
+                        && after.type(it.id()).equals("userTask"))
                 .toList();
         while (true) {
             int limit = rerouted(displaced).size() - ARROWS_OF_A_MOVE;
             Part step = tasks.stream()
                     .filter(it -> limit >= 0 && rerouted(displacedWith(it.id())).size() <= limit)
-                    .min(Comparator.comparingInt(it -> rerouted(displacedWith(it.id())).size()))
+                    .min(Comparator.comparingInt(
+                            it -> rerouted(displacedWith(it.id())).size()))
                     .orElse(null);
             if (step == null) {
                 return;
@@ -158,7 +167,9 @@ final class ProcessSummary {
                 return Optional.of(node).filter(it -> !it.equals(change.element()));
             }
             node = (skips(process, links, node)
-                            ? from(links, node).stream().filter(it -> !it.otherwise()).map(Link::target)
+                            ? from(links, node).stream()
+                                    .filter(it -> !it.otherwise())
+                                    .map(Link::target)
                             : into(links, node).stream().map(Link::source))
                     .findFirst()
                     .orElse("");
@@ -176,27 +187,34 @@ final class ProcessSummary {
         Link entry = entries.get(0);
         return type.equals("serviceTask")
                 ? process.type(entry.source()).equals("boundaryEvent")
-                : entry.otherwise() && from(links, node).stream().anyMatch(it -> into(links, it.target()).size() > 1);
+                : entry.otherwise()
+                        && from(links, node).stream()
+                                .anyMatch(it -> into(links, it.target()).size() > 1);
     }
 
     /** Whether the gateway's default flow goes straight to another gateway, past an optional step. */
     private static boolean skips(ProcessOutline process, List<Link> links, String gateway) {
-        return from(links, gateway).stream().anyMatch(it -> it.otherwise() && process.type(it.target()).endsWith("Gateway"));
+        return from(links, gateway).stream()
+                .anyMatch(it -> it.otherwise() && process.type(it.target()).endsWith("Gateway"));
     }
 
     /** A gateway that only joins paths says nothing, and the path to an end already names it. */
     private boolean isWorthListing(Change accessory) {
         String type = after.type(accessory.element());
         return accessory.status() != Status.REMOVED
-                && (type.endsWith("Gateway") ? from(newLinks, accessory.element()).size() > 1 : !type.equals("endEvent"));
+                && (type.endsWith("Gateway")
+                        ? from(newLinks, accessory.element()).size() > 1
+                        : !type.equals("endEvent"));
     }
 
     private Optional<String> position(ProcessOutline process, List<Link> links, String step) {
         String node = step;
-        for (Set<String> seen = new HashSet<>(); seen.add(node) && !into(links, node).isEmpty(); ) {
+        for (Set<String> seen = new HashSet<>();
+                seen.add(node) && !into(links, node).isEmpty(); ) {
             node = into(links, node).stream()
                     .map(Link::source)
-                    .min(Comparator.comparing(it -> !process.type(it).endsWith("Gateway") && isAccessory(process, links, it)))
+                    .min(Comparator.comparing(
+                            it -> !process.type(it).endsWith("Gateway") && isAccessory(process, links, it)))
                     .orElseThrow();
             if (!process.type(node).endsWith("Gateway")) {
                 return Optional.of(wording.text("position.after", process.reference(node)));

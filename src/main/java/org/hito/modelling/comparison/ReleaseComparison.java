@@ -67,11 +67,16 @@ public class ReleaseComparison {
         if (!release.isPending()) {
             Wording wording = files(release).wording();
             return undoneBy(release).stream()
-                    .flatMap(file -> file.changes().stream().map(it -> new ReleaseWarning(
-                            file.file(),
-                            it.element(),
-                            wording.text(it.element().isEmpty() && it.status() != FileChanges.Status.CHANGED
-                                    ? "undone.file." + it.status() : "undone." + it.status(), it.title(), file.title()))))
+                    .flatMap(file -> file.changes().stream()
+                            .map(it -> new ReleaseWarning(
+                                    file.file(),
+                                    it.element(),
+                                    wording.text(
+                                            it.element().isEmpty() && it.status() != FileChanges.Status.CHANGED
+                                                    ? "undone.file." + it.status()
+                                                    : "undone." + it.status(),
+                                            it.title(),
+                                            file.title()))))
                     .toList();
         }
         FileSet after = files(release);

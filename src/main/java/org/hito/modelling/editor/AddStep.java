@@ -46,7 +46,9 @@ class AddStep implements GuidedChange {
     @Override
     public List<Item> items(DraftFile file) {
         ProcessGraph graph = texts.graph(file);
-        return steps.predecessors(file, graph).stream().map(it -> steps.item(graph, it)).toList();
+        return steps.predecessors(file, graph).stream()
+                .map(it -> steps.item(graph, it))
+                .toList();
     }
 
     @Override

@@ -54,7 +54,9 @@ class ChangeLimit implements GuidedChange {
                         .findFirst()
                         .ifPresent(it -> items.add(new Item(
                                 ModelXml.id(flow),
-                                it.question().in(locale) + " " + label(limit.group(2), new BigDecimal(limit.group(3))).in(locale),
+                                it.question().in(locale) + " "
+                                        + label(limit.group(2), new BigDecimal(limit.group(3)))
+                                                .in(locale),
                                 graph.name(graph.target(flow)).in(locale))));
             }
         }
@@ -65,7 +67,12 @@ class ChangeLimit implements GuidedChange {
     public Prompt prompt(DraftFile file, String flow) {
         return new Prompt(
                 texts.editorForm("threshold").without("rules"),
-                JsonNodeFactory.instance.objectNode().put("value", new BigDecimal(limit(texts.graph(file).node(flow)).group(3))));
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put(
+                                "value",
+                                new BigDecimal(
+                                        limit(texts.graph(file).node(flow)).group(3))));
     }
 
     @Override
@@ -79,7 +86,8 @@ class ChangeLimit implements GuidedChange {
 
     /** Sets the condition of a flow, and a label that shows it. */
     static Element set(ProcessGraph graph, Element flow, String key, String operator, BigDecimal number) {
-        String condition = key + " " + operator + " " + number.stripTrailingZeros().toPlainString();
+        String condition =
+                key + " " + operator + " " + number.stripTrailingZeros().toPlainString();
         return graph.setCondition(flow, condition, label(operator, number));
     }
 

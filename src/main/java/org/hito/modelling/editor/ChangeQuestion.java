@@ -65,7 +65,8 @@ class ChangeQuestion implements GuidedChange {
         }
         FormSchema form = texts.editorForm("question");
         form = initial.has("options") ? form : form.without("options");
-        boolean standard = file.shipped().exists() && file.shipped().json().questions().containsKey(path);
+        boolean standard =
+                file.shipped().exists() && file.shipped().json().questions().containsKey(path);
         form = initial.has("options") && !standard ? form : form.without("newOptions", "newOptionsEnglish");
         return new Prompt(isAnswered(field) ? form : form.without("required"), initial);
     }

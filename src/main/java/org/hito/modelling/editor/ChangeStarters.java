@@ -61,7 +61,8 @@ class ChangeStarters implements GuidedChange {
     }
 
     static void set(ModelXml model, JsonNode answers) {
-        String groups = answers.path(STARTERS).valueStream().map(JsonNode::asString).collect(Collectors.joining(","));
+        String groups =
+                answers.path(STARTERS).valueStream().map(JsonNode::asString).collect(Collectors.joining(","));
         model.first("process").setAttributeNS(ModelXml.CAMUNDA, "camunda:candidateStarterGroups", groups);
     }
 }

@@ -51,7 +51,8 @@ final class DiagramRouter {
 
     /** Finds new routes for the flows that run through a node. */
     void avoidNodes() {
-        List<Rectangle> shapes = canvas.shapes().stream().map(it -> grown(it, -2)).toList();
+        List<Rectangle> shapes =
+                canvas.shapes().stream().map(it -> grown(it, -2)).toList();
         route(canvas.routes().entrySet().stream()
                 .filter(it -> shapes.stream().anyMatch(shape -> DiagramCanvas.crosses(it.getValue(), shape)))
                 .map(Map.Entry::getKey)
@@ -69,13 +70,14 @@ final class DiagramRouter {
         List<Rectangle> taken = new ArrayList<>(canvas.shapes());
         taken.addAll(canvas.labels());
         canvas.routes().values().forEach(it -> taken.addAll(segments(it)));
-        List<Rectangle> anchors = ProcessGraph.is(element, "sequenceFlow")
-                ? ownPart(element)
-                : List.of(canvas.bounds(element));
+        List<Rectangle> anchors =
+                ProcessGraph.is(element, "sequenceFlow") ? ownPart(element) : List.of(canvas.bounds(element));
         List<Rectangle> containers = containersOf(anchors.get(0));
         anchors.stream()
                 .flatMap(it -> placesAround(it, width, height))
-                .min(Comparator.comparingLong(place -> taken.stream().filter(place::intersects).count()
+                .min(Comparator.comparingLong(place -> taken.stream()
+                                .filter(place::intersects)
+                                .count()
                         + containers.stream().filter(it -> !it.contains(place)).count()))
                 .ifPresent(it -> canvas.drawLabel(element, it));
     }
@@ -84,7 +86,10 @@ final class DiagramRouter {
     private List<Rectangle> ownPart(Element flow) {
         List<Point> route = canvas.waypoints(flow);
         List<Rectangle> segments = segments(route);
-        if (canvas.routes().values().stream().filter(it -> it.indexOf(route.get(0)) == 0).count() == 1) {
+        if (canvas.routes().values().stream()
+                        .filter(it -> it.indexOf(route.get(0)) == 0)
+                        .count()
+                == 1) {
             return segments;
         }
         Rectangle nearEnd = grown(new Rectangle(route.get(route.size() - 1)), LABEL_WIDTH);
@@ -132,9 +137,13 @@ final class DiagramRouter {
                 if (cost >= lowest) {
                     break;
                 }
-                cost += THROUGH_NODE * obstacles.stream().filter(segment::intersects).count();
+                cost += THROUGH_NODE
+                        * obstacles.stream().filter(segment::intersects).count();
                 cost += OVER_LABEL * labels.stream().filter(segment::intersects).count();
-                cost += OUTSIDE_CONTAINER * containers.stream().filter(it -> !it.contains(segment)).count();
+                cost += OUTSIDE_CONTAINER
+                        * containers.stream()
+                                .filter(it -> !it.contains(segment))
+                                .count();
                 cost += others.stream().mapToInt(it -> conflict(segment, it)).sum();
             }
             if (cost < lowest) {
@@ -157,9 +166,8 @@ final class DiagramRouter {
     private static Set<List<Point>> candidates(Rectangle source, Rectangle target, List<Rectangle> shapes) {
         Rectangle nearby = grown(source.union(target), 2 * StepLayout.TASK_WIDTH);
         List<Point> channels = Stream.of(WIDE_STUB, STUB)
-                .flatMap(distance -> shapes.stream()
-                        .filter(nearby::intersects)
-                        .flatMap(it -> ports(it, distance).stream()))
+                .flatMap(distance ->
+                        shapes.stream().filter(nearby::intersects).flatMap(it -> ports(it, distance).stream()))
                 .map(Port::outside)
                 .toList();
         Set<List<Point>> routes = new LinkedHashSet<>();
@@ -171,14 +179,16 @@ final class DiagramRouter {
                 }
             }
         }
-        routes.removeIf(it -> !docksAt(it.subList(0, 2), source) || !docksAt(it.subList(it.size() - 2, it.size()), target));
+        routes.removeIf(
+                it -> !docksAt(it.subList(0, 2), source) || !docksAt(it.subList(it.size() - 2, it.size()), target));
         return routes;
     }
 
     /** Whether the segment meets a side of the node at a right angle, with room for an arrowhead. */
     private static boolean docksAt(List<Point> segment, Rectangle node) {
         return ports(node, STUB).stream()
-                .anyMatch(it -> segment.contains(it.at) && segments(segment).get(0).contains(it.outside));
+                .anyMatch(it ->
+                        segment.contains(it.at) && segments(segment).get(0).contains(it.outside));
     }
 
     private static List<Point> route(Port from, Point first, Point second, Port to) {

@@ -49,20 +49,19 @@ class EditorHomePages {
         ModelRelease release = drafts.editable(id);
         // The phases and their forms are changed most often, so they come first.
         List<FileLine> files = DraftFile.all(releases.ownFiles(release.id())).stream()
-                .map(it -> new FileLine(it.name(), texts.title(it), it.type(), it.folder(), it.isOwn(), changes.anyIn(it)))
+                .map(it ->
+                        new FileLine(it.name(), texts.title(it), it.type(), it.folder(), it.isOwn(), changes.anyIn(it)))
                 .sorted(Comparator.comparing((FileLine it) -> !it.name().matches("forms/creation/.*|.*/phase-.*"))
                         .thenComparing(FileLine::title, Collator.getInstance(locale)))
                 .toList();
         Map<DraftFile.Type, Map<String, List<FileLine>>> byType = files.stream()
                 .filter(FileLine::guided)
-                .collect(Collectors.groupingBy(
-                        FileLine::type,
-                        TreeMap::new,
-                        byFolder()));
+                .collect(Collectors.groupingBy(FileLine::type, TreeMap::new, byFolder()));
         model.addAttribute("release", release)
                 .addAttribute("files", byType)
                 .addAttribute("processes", byType.get(DraftFile.Type.PROCESS))
-                .addAttribute("otherFiles", files.stream().filter(it -> !it.guided()).collect(byFolder()))
+                .addAttribute(
+                        "otherFiles", files.stream().filter(it -> !it.guided()).collect(byFolder()))
                 .addAttribute("ownFiles", files.stream().filter(FileLine::own).toList())
                 .addAttribute("maxTitle", MAX_TITLE)
                 .addAttribute("problems", releases.problems(release));

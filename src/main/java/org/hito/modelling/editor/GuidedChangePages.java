@@ -47,7 +47,14 @@ class GuidedChangePages {
     private final MessageSource messages;
     private final ReleaseComparison comparison;
 
-    GuidedChangePages(Drafts drafts, DraftTexts texts, ModelReleases releases, GuidedChanges changes, RequestTemplate requests, MessageSource messages, ReleaseComparison comparison) {
+    GuidedChangePages(
+            Drafts drafts,
+            DraftTexts texts,
+            ModelReleases releases,
+            GuidedChanges changes,
+            RequestTemplate requests,
+            MessageSource messages,
+            ReleaseComparison comparison) {
         this.drafts = drafts;
         this.texts = texts;
         this.releases = releases;
@@ -65,7 +72,11 @@ class GuidedChangePages {
         model.addAttribute("offers", changes.offers(file))
                 .addAttribute("usualChange", changes.find(file, "").key())
                 .addAttribute("forms", formsByNode(file))
-                .addAttribute("outdated", comparison.warnings(release).stream().filter(it -> it.file().equals(name)).toList())
+                .addAttribute(
+                        "outdated",
+                        comparison.warnings(release).stream()
+                                .filter(it -> it.file().equals(name))
+                                .toList())
                 .addAttribute("problems", releases.problems(release));
         return "model-editor/elements";
     }
@@ -196,6 +207,7 @@ class GuidedChangePages {
                 ? Map.of()
                 : file.xml().all("*").stream()
                         .filter(it -> file.formOf(it).exists())
-                        .collect(Collectors.toMap(ModelXml::id, it -> file.formOf(it).name(), (first, second) -> first));
+                        .collect(Collectors.toMap(
+                                ModelXml::id, it -> file.formOf(it).name(), (first, second) -> first));
     }
 }

@@ -32,14 +32,13 @@ final class Lanes {
 
     /** The lane of these performers. If they have none, it is added below the lane of the neighbour. */
     Optional<Element> forPerformers(String who, Wording name, Element neighbour) {
-        return of(neighbour)
-                .map(above -> Stream.concat(
-                                model.all("userTask").stream()
-                                        .filter(it -> Performers.of(it).equals(who))
-                                        .flatMap(it -> of(it).stream()),
-                                model.where("lane", "name", name.spanish()).stream())
-                        .findFirst()
-                        .orElseGet(() -> add(name, above)));
+        return of(neighbour).map(above -> Stream.concat(
+                        model.all("userTask").stream()
+                                .filter(it -> Performers.of(it).equals(who))
+                                .flatMap(it -> of(it).stream()),
+                        model.where("lane", "name", name.spanish()).stream())
+                .findFirst()
+                .orElseGet(() -> add(name, above)));
     }
 
     void assign(Optional<Element> lane, Element... nodes) {
@@ -52,8 +51,7 @@ final class Lanes {
     /** A lane stays while a flow turns in it. */
     void removeIfEmpty(Element lane) {
         Rectangle box = canvas.bounds(lane);
-        if (ModelXml.below(lane, "flowNodeRef").isEmpty()
-                && canvas.isEmpty(DiagramCanvas.Axis.Y, box.y, bottom(box))) {
+        if (ModelXml.below(lane, "flowNodeRef").isEmpty() && canvas.isEmpty(DiagramCanvas.Axis.Y, box.y, bottom(box))) {
             graph.remove(lane);
             canvas.insertSpace(DiagramCanvas.Axis.Y, box.y, -box.height);
         }

@@ -80,9 +80,11 @@ class MoveStep implements GuidedChange {
         Element first = block.condition().isPresent() ? graph.source(block.entry()) : block.task();
         return places.stream()
                 .filter(it -> !nodes.contains(it))
-                .filter(it -> !graph.target(StepBlock.onward(graph, it).orElseThrow()).equals(first))
+                .filter(it ->
+                        !graph.target(StepBlock.onward(graph, it).orElseThrow()).equals(first))
                 .filter(it -> file.isOwnStep(block.task()) || file.isFreeStep(it))
                 .filter(it -> block.condition().isEmpty()
-                        || conditions.areAnswered(file, ModelXml.id(it), block.condition().get().expression()));
+                        || conditions.areAnswered(
+                                file, ModelXml.id(it), block.condition().get().expression()));
     }
 }

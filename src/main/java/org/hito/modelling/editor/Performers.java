@@ -24,7 +24,6 @@ class Performers {
 
     static final String TEAM = "director,professional";
 
-
     private final Assignees assignees;
     private final MessageSource messages;
 
@@ -50,7 +49,9 @@ class Performers {
 
     /** The roles and groups that may be allowed to make a request. */
     List<FormOption> starters(Locale locale) {
-        return Stream.concat(RequestModel.STARTER_ROLES.stream().map(it -> new FormOption(it, text(it, locale))), groups(locale).stream())
+        return Stream.concat(
+                        RequestModel.STARTER_ROLES.stream().map(it -> new FormOption(it, text(it, locale))),
+                        groups(locale).stream())
                 .toList();
     }
 

@@ -55,7 +55,8 @@ class ReassignStep implements GuidedChange {
     public Prompt prompt(DraftFile file, String id) {
         Element task = texts.graph(file).node(id);
         ObjectNode initial = JsonNodeFactory.instance.objectNode().put("who", Performers.of(task));
-        Optional.ofNullable(TaskAssignment.of(it -> task.getAttributeNS(ModelXml.CAMUNDA, it)).workingDays())
+        Optional.ofNullable(TaskAssignment.of(it -> task.getAttributeNS(ModelXml.CAMUNDA, it))
+                        .workingDays())
                 .ifPresent(it -> initial.put("dueDays", it));
         return new Prompt(
                 texts.editorForm("reassign")

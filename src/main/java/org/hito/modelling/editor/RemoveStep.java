@@ -34,7 +34,9 @@ class RemoveStep implements GuidedChange {
     @Override
     public List<Item> items(DraftFile file) {
         ProcessGraph graph = texts.graph(file);
-        return steps.detachable(file, graph).stream().map(it -> steps.item(graph, it.task())).toList();
+        return steps.detachable(file, graph).stream()
+                .map(it -> steps.item(graph, it.task()))
+                .toList();
     }
 
     @Override

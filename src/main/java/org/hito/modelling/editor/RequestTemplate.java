@@ -64,7 +64,8 @@ class RequestTemplate {
         DraftFile file = file(file("request", own).freeId("request-" + Identifiers.kebabCase(name.spanish())), own);
         FormBuilder startForm = FormBuilder.create(file.formNamed(file.freeId(file.id() + "-start")), name, Set.of());
         startForm.add(FieldType.TEXTAREA, "purpose", text("purpose"), true);
-        ObjectNode amount = startForm.add(FieldType.NUMBER, AMOUNT, text(AMOUNT), true).put("decimalDigits", 0);
+        ObjectNode amount =
+                startForm.add(FieldType.NUMBER, AMOUNT, text(AMOUNT), true).put("decimalDigits", 0);
         amount.withObjectProperty("validate").put("min", 0);
         amount.putObject("properties").put("currency", CURRENCY);
         file = file.in(startForm.save(texts));
@@ -95,7 +96,8 @@ class RequestTemplate {
 
     private static ProcessGraph skeleton(String id, Wording name, JsonNode answers) {
         try {
-            ModelXml model = new ModelXml(new ClassPathResource("model-editor/new-request.xml").getContentAsByteArray());
+            ModelXml model =
+                    new ModelXml(new ClassPathResource("model-editor/new-request.xml").getContentAsByteArray());
             model.first("process").setAttribute("id", id);
             model.first("process").setAttribute("name", name.spanish());
             model.first("BPMNPlane").setAttribute("bpmnElement", id);
@@ -151,7 +153,12 @@ class RequestTemplate {
 
         Element review(JsonNode answers) {
             Element task = graph.addTask(
-                    "UserTask_Review", last, text("review"), text("review.help"), "", answers.path("who").asString());
+                    "UserTask_Review",
+                    last,
+                    text("review"),
+                    text("review.help"),
+                    "",
+                    answers.path("who").asString());
             ProcessGraph.setDueDays(task, answers.path("dueDays").asInt(0));
             return append(task);
         }

@@ -52,7 +52,11 @@ class ReviewLoop {
      */
     DraftFile add(DraftFile file, ProcessGraph graph, Element review, String key, Element previous) {
         if (file.isRequest()) {
-            addToRequest(graph, review, key, graph.target(graph.outgoing(start(graph)).get(0)));
+            addToRequest(
+                    graph,
+                    review,
+                    key,
+                    graph.target(graph.outgoing(start(graph)).get(0)));
             return file;
         }
         Element decision = decide(graph, review, key);
@@ -84,8 +88,14 @@ class ReviewLoop {
                 graph.add("endEvent", "EndEvent_DeniedIn" + StepBlock.baseName(review), decision), text("denied"));
         Rectangle gateway = canvas.bounds(decision);
         draw(graph, review, correction, lanes.of(review));
-        canvas.drawNode(denied, (int) gateway.getCenterX(), lanes.freeRow(
-                lanes.of(review), review, canvas.bounds(review).x, gateway.x + gateway.width - canvas.bounds(review).x));
+        canvas.drawNode(
+                denied,
+                (int) gateway.getCenterX(),
+                lanes.freeRow(
+                        lanes.of(review),
+                        review,
+                        canvas.bounds(review).x,
+                        gateway.x + gateway.width - canvas.bounds(review).x));
         lanes.assign(lanes.of(review), denied);
         router.route(List.of(
                 graph.setCondition(graph.connect(decision, denied), key + " == '" + DENY + "'", text(DENY)),
@@ -103,7 +113,9 @@ class ReviewLoop {
     }
 
     private static boolean isReview(ProcessGraph graph, Element task) {
-        return StepBlock.onward(graph, task).filter(it -> !graph.source(it).equals(task)).isPresent();
+        return StepBlock.onward(graph, task)
+                .filter(it -> !graph.source(it).equals(task))
+                .isPresent();
     }
 
     /** Puts the gateway into the review's only flow, which leaves it to the right. */

@@ -106,14 +106,16 @@ record StepBlock(ProcessGraph graph, Element task, Element entry, Element exit, 
     /** Takes the block out of the model, and leads the flows into it to what followed it. Its lanes stay. */
     void remove() {
         List<Element> nodes = nodes();
-        Element last = condition().isPresent() ? graph.outgoing(graph.target(exit)).get(0) : exit;
+        Element last =
+                condition().isPresent() ? graph.outgoing(graph.target(exit)).get(0) : exit;
         Element next = graph.target(last);
         List<Element> entries = nodes.stream()
                 .flatMap(it -> graph.incoming(it).stream())
                 .filter(it -> !nodes.contains(graph.source(it)))
                 .toList();
         DiagramCanvas canvas = new DiagramCanvas(graph.model());
-        Rectangle area = nodes.stream().map(canvas::bounds).reduce(Rectangle::union).orElseThrow();
+        Rectangle area =
+                nodes.stream().map(canvas::bounds).reduce(Rectangle::union).orElseThrow();
         nodes.stream().flatMap(it -> graph.outgoing(it).stream()).toList().forEach(graph::remove);
         entries.forEach(it -> graph.reconnect(it, graph.source(it), next));
         entries.forEach(canvas::erase);

@@ -32,7 +32,8 @@ final class StepInsertion {
                 .collect(Collectors.toSet());
         return graph.model().all("*").stream()
                 .filter(it -> ProcessGraph.is(it, "userTask") || (request && isMilestoneOfRequest(graph, it)))
-                .filter(it -> !corrections.contains(it) && StepBlock.onward(graph, it).isPresent())
+                .filter(it ->
+                        !corrections.contains(it) && StepBlock.onward(graph, it).isPresent())
                 .filter(it -> WaitRules.allowsStepAfter(it.getAttributeNS(ModelXml.CAMUNDA, "formRef")))
                 .toList();
     }

@@ -53,7 +53,8 @@ class Steps {
     static boolean isUsed(DraftFile form) {
         return DraftFile.all(form.own()).stream()
                 .filter(it -> it.type() == DraftFile.Type.PROCESS && it.folder().equals(form.folder()))
-                .anyMatch(it -> new String(it.content(), StandardCharsets.UTF_8).contains("formRef=\"" + form.id() + "\""));
+                .anyMatch(it ->
+                        new String(it.content(), StandardCharsets.UTF_8).contains("formRef=\"" + form.id() + "\""));
     }
 
     private static List<String> answers(DraftFile form) {

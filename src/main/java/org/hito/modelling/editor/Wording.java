@@ -17,7 +17,8 @@ record Wording(String spanish, String english) {
 
     /** The answers {@code key} and {@code keyEnglish} of one of the editor's forms. */
     static Wording of(JsonNode answers, String key) {
-        return new Wording(answers.path(key).asString(""), answers.path(key + "English").asString(""));
+        return new Wording(
+                answers.path(key).asString(""), answers.path(key + "English").asString(""));
     }
 
     /** Pairs the lines of both languages. Blank lines do not count. */

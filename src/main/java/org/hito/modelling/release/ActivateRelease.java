@@ -39,7 +39,8 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
             ApprovalSetting approval,
             People people,
             Clock clock,
-            CouncilNotices notices, ReleaseComparison comparison) {
+            CouncilNotices notices,
+            ReleaseComparison comparison) {
         this.releases = releases;
         this.deployment = deployment;
         this.approval = approval;
@@ -65,7 +66,9 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
 
     @Override
     public List<String> consequences(ModelRelease release) {
-        return comparison.warnings(release).stream().map(ReleaseWarning::message).toList();
+        return comparison.warnings(release).stream()
+                .map(ReleaseWarning::message)
+                .toList();
     }
 
     @Override

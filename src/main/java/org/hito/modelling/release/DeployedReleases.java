@@ -19,7 +19,8 @@ class DeployedReleases implements ReleaseNumbers {
     @Override
     public Map<String, Integer> byDeployment() {
         Map<String, Integer> numbers = new HashMap<>();
-        jdbc.sql("SELECT d.deployment, r.number FROM modelling_deployment d JOIN modelling_release r ON r.id = d.release")
+        jdbc.sql(
+                        "SELECT d.deployment, r.number FROM modelling_deployment d JOIN modelling_release r ON r.id = d.release")
                 .query(row -> {
                     numbers.put(row.getString(1), row.getInt(2));
                 });

@@ -41,7 +41,11 @@ public class ReleaseUsage {
     private final OutdatedDeployments outdatedDeployments;
 
     ReleaseUsage(
-            RunningInstances instances, ModelReleases releases, Models models, JdbcClient jdbc, OutdatedDeployments outdatedDeployments) {
+            RunningInstances instances,
+            ModelReleases releases,
+            Models models,
+            JdbcClient jdbc,
+            OutdatedDeployments outdatedDeployments) {
         this.instances = instances;
         this.releases = releases;
         this.models = models;
@@ -63,7 +67,8 @@ public class ReleaseUsage {
 
     /** The releases with work that can be migrated. After an upgrade, these include the active one. */
     public List<ModelRelease> withOutdatedWork() {
-        List<String> outdated = outdatedDeployments.among(usage().stream().map(Usage::deployment).toList());
+        List<String> outdated = outdatedDeployments.among(
+                usage().stream().map(Usage::deployment).toList());
         return releases.all().stream()
                 .filter(it -> releases.deployments(it.id()).stream().anyMatch(outdated::contains))
                 .toList();

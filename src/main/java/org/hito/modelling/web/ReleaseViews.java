@@ -68,7 +68,13 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
     private final Assignees assignees;
     private final ReleaseComparison comparison;
 
-    ReleaseViews(ModelReleases releases, ReleaseUsage usage, Commands commands, Phrases phrases, Assignees assignees, ReleaseComparison comparison) {
+    ReleaseViews(
+            ModelReleases releases,
+            ReleaseUsage usage,
+            Commands commands,
+            Phrases phrases,
+            Assignees assignees,
+            ReleaseComparison comparison) {
         this.releases = releases;
         this.usage = usage;
         this.commands = commands;
@@ -112,7 +118,8 @@ class ReleaseViews implements ApiView<ModelRelease, ReleaseViews.ReleaseDetails>
                 Stream.concat(
                                 describe(faults, fault -> !it.isBlockedBy(fault)).stream(),
                                 comparison.warnings(it).stream()
-                                        .map(warning -> new ReleaseProblem(warning.file(), warning.element(), warning.message())))
+                                        .map(warning -> new ReleaseProblem(
+                                                warning.file(), warning.element(), warning.message())))
                         .toList(),
                 commands.may(it));
     }

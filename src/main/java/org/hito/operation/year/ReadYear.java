@@ -40,7 +40,8 @@ public class ReadYear {
             ComparisonWords words,
             CommunityCalendar calendar,
             Clock clock,
-            TeamAccess team, StepAnswers answers) {
+            TeamAccess team,
+            StepAnswers answers) {
         this.actions = actions;
         this.entries = entries;
         this.designs = designs;

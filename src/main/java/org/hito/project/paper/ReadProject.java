@@ -72,7 +72,8 @@ public class ReadProject {
             MakersOfProject makers,
             WhoDecides whoDecides,
             ProjectWords words,
-            JsonMapper json, StepAnswers answers) {
+            JsonMapper json,
+            StepAnswers answers) {
         this.access = access;
         this.list = list;
         this.groups = groups;

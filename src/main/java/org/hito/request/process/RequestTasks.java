@@ -57,7 +57,12 @@ class RequestTasks implements TaskScopes, TaskSubjects, TaskAside {
         Map<String, UUID> holders = Arrays.stream(TeamRole.values())
                 .collect(Collectors.toMap(TeamRole::modelName, role -> request.initiative()));
         return new TaskScope(
-                request.initiative(), null, days.endOfWorkingDay(TERM, clock.instant()), holders, Map.of(), request.requester());
+                request.initiative(),
+                null,
+                days.endOfWorkingDay(TERM, clock.instant()),
+                holders,
+                Map.of(),
+                request.requester());
     }
 
     @Override

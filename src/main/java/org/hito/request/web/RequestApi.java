@@ -43,7 +43,9 @@ class RequestApi {
             @PathVariable String id,
             @RequestParam(required = false) @Nullable String after,
             @RequestParam(required = false) @Nullable Integer limit) {
-        return requests.of(Ids.ofInitiative(id)).page(after, PageLimit.of(limit)).with(views::summaries);
+        return requests.of(Ids.ofInitiative(id))
+                .page(after, PageLimit.of(limit))
+                .with(views::summaries);
     }
 
     @GetMapping("/api/requests/{id}")

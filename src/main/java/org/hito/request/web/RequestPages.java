@@ -33,7 +33,15 @@ class RequestPages {
     private final TeamAccess team;
     private final Lists lists;
 
-    RequestPages(Requests requests, RequestTypes types, RequestViews views, RequestProgress progress, InitiativeFrames frames, Initiatives initiatives, TeamAccess team, Lists lists) {
+    RequestPages(
+            Requests requests,
+            RequestTypes types,
+            RequestViews views,
+            RequestProgress progress,
+            InitiativeFrames frames,
+            Initiatives initiatives,
+            TeamAccess team,
+            Lists lists) {
         this.requests = requests;
         this.types = types;
         this.views = views;
@@ -47,12 +55,16 @@ class RequestPages {
     @GetMapping("/initiatives/{id}/requests")
     String all(@PathVariable String id, Model model) {
         UUID initiative = Ids.ofInitiative(id);
-        RecordList<RequestSummary> list = lists.of("requests", requests.of(initiative).with(views::summaries));
+        RecordList<RequestSummary> list =
+                lists.of("requests", requests.of(initiative).with(views::summaries));
         Column<RequestSummary> subject = list.text("request-subject", RequestSummary::subject)
                 .sql("subject")
                 .searched()
                 .link(it -> "/requests/" + it.id());
-        list.text("reference", RequestSummary::reference).sql("reference").searched().below(subject);
+        list.text("reference", RequestSummary::reference)
+                .sql("reference")
+                .searched()
+                .below(subject);
         list.text("request-type", RequestSummary::name).sql("name").searched();
         list.text("requester", RequestSummary::requesterName);
         list.time("date", RequestSummary::startedAt).sql("started_at").filter();
@@ -71,7 +83,8 @@ class RequestPages {
         Request request = requests.visible(id);
         model.addAttribute("it", views.view(request));
         model.addAttribute("progress", requests.follows(request) ? progress.of(request) : null);
-        model.addAttribute("initiativeName", initiatives.get(request.initiative()).name());
+        model.addAttribute(
+                "initiativeName", initiatives.get(request.initiative()).name());
         model.addAttribute("listed", team.readsConfidential(request.initiative()));
         return "request/request";
     }

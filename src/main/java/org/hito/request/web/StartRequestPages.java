@@ -43,7 +43,8 @@ class StartRequestPages {
     private final Commands commands;
     private final MessageSource messages;
 
-    StartRequestPages(RequestTypes types, StartForms forms, StartFormPage page, Commands commands, MessageSource messages) {
+    StartRequestPages(
+            RequestTypes types, StartForms forms, StartFormPage page, Commands commands, MessageSource messages) {
         this.types = types;
         this.forms = forms;
         this.page = page;
@@ -60,18 +61,28 @@ class StartRequestPages {
 
     @PostMapping
     String submit(
-            @PathVariable String id, @PathVariable String type, NativeWebRequest sent, Model model, RedirectAttributes flash) {
+            @PathVariable String id,
+            @PathVariable String type,
+            NativeWebRequest sent,
+            Model model,
+            RedirectAttributes flash) {
         Start start = start(id, type);
         return page.sent(start.around, start.form, sent, model, data -> {
-            Request request = commands.run(StartRequest.class, Target.NONE, new StartRequest.NewRequest(type, id, data));
-            return new Redirect(request.path(), Map.of()).notice("requests.started").send(flash);
+            Request request =
+                    commands.run(StartRequest.class, Target.NONE, new StartRequest.NewRequest(type, id, data));
+            return new Redirect(request.path(), Map.of())
+                    .notice("requests.started")
+                    .send(flash);
         });
     }
 
     @PostMapping("/fields")
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     String fields(
-            @PathVariable String id, @PathVariable String type, @RequestParam MultiValueMap<String, String> typed, Model model) {
+            @PathVariable String id,
+            @PathVariable String type,
+            @RequestParam MultiValueMap<String, String> typed,
+            Model model) {
         Start start = start(id, type);
         return page.fields(start.around, start.form, typed, model);
     }

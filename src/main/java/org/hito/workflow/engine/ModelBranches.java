@@ -62,6 +62,10 @@ public class ModelBranches {
                 .map(SequenceFlow::getId)
                 .toList();
         return new Branch(
-                definition, first.getSource().getId(), first.getId(), target, named.isEmpty() ? List.of(target) : named);
+                definition,
+                first.getSource().getId(),
+                first.getId(),
+                target,
+                named.isEmpty() ? List.of(target) : named);
     }
 }

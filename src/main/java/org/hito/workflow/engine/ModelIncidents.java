@@ -134,7 +134,8 @@ public class ModelIncidents {
 
     /** Stores, in the current transaction, that an open task cannot be shown. Such a task is its own source. */
     public void reportTask(String task, ModelFailure failure) {
-        String query = """
+        String query =
+                """
                 SELECT t.id, t.element, t.process_definition, t.id, NULL, t.initiative, :cause, :detail,
                        CAST(:since AS timestamptz)
                 FROM inbox_task t WHERE t.id = :task AND t.state = 'OPEN'
@@ -144,16 +145,17 @@ public class ModelIncidents {
 
     /** Stores the incident after the request's transaction has been rolled back. Further attempts at the same step add none. */
     void report(Origin origin, ModelFailure failure) {
-        String query = """
+        String query =
+                """
                 SELECT i.*, %s,
                        (SELECT t.initiative FROM act_ru_execution e JOIN inbox_task t ON t.business_key = e.business_key_
                         WHERE e.id_ = i.source LIMIT 1),
                        :cause, :detail, CAST(:since AS timestamptz)
                 FROM (%s) i (source, element, definition, wait_state)
                 """
-                .formatted(MODELS_OF_TREE, origin.query());
-        AfterRequest.then(() ->
-                actor.as(Actor.PROCESS, () -> transaction.execute(status -> store(query, origin.parameters(), failure))));
+                        .formatted(MODELS_OF_TREE, origin.query());
+        AfterRequest.then(() -> actor.as(
+                Actor.PROCESS, () -> transaction.execute(status -> store(query, origin.parameters(), failure))));
     }
 
     /** Returns whether the incident is new. */

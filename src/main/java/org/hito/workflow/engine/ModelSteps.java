@@ -31,7 +31,10 @@ final class ModelSteps {
     /** Named steps in the order of the flow. */
     static List<Step> of(BpmnModelInstance model) {
         List<FlowNode> nodes = FlowOrder.of(model);
-        nodes.removeIf(it -> it instanceof Gateway || it instanceof SubProcess || it.getName() == null || ConnectedModel.link(it).isPresent());
+        nodes.removeIf(it -> it instanceof Gateway
+                || it instanceof SubProcess
+                || it.getName() == null
+                || ConnectedModel.link(it).isPresent());
         return nodes.stream()
                 .map(it -> new Step(
                         it.getId(),

@@ -18,8 +18,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class OutdatedDeployments {
 
-    private static final Pattern DRAWING =
-            Pattern.compile("<((?:\\w+:)?BPMNDiagram)\\b.*?</\\1>", Pattern.DOTALL);
+    private static final Pattern DRAWING = Pattern.compile("<((?:\\w+:)?BPMNDiagram)\\b.*?</\\1>", Pattern.DOTALL);
 
     /** A deployment never changes. */
     private final Map<String, Map<String, String>> hashes = new ConcurrentHashMap<>();
@@ -54,6 +53,7 @@ public class OutdatedDeployments {
     private static String hashWithoutDrawing(Resource file) {
         // This charset keeps every byte, whatever the file's own encoding is.
         String content = new String(file.getBytes(), StandardCharsets.ISO_8859_1);
-        return Sha256.hex(file.getName().endsWith(".bpmn") ? DRAWING.matcher(content).replaceAll("") : content);
+        return Sha256.hex(
+                file.getName().endsWith(".bpmn") ? DRAWING.matcher(content).replaceAll("") : content);
     }
 }

@@ -122,7 +122,8 @@ public class ProcessStatistics {
     public List<Completed> completed(String process, Runs runs, List<Definition> definitions) {
         return statement(COMPLETED, process, runs)
                 .param("definitions", column(definitions, Definition::id))
-                .query((row, n) -> new Completed(row.getString("element"), count(row), row.getObject("median", Long.class)))
+                .query((row, n) ->
+                        new Completed(row.getString("element"), count(row), row.getObject("median", Long.class)))
                 .list();
     }
 

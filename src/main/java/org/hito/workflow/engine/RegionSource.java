@@ -32,7 +32,11 @@ class RegionSource {
     private final ModelChecks checks;
     private final ObjectProvider<InitialModels> initial;
 
-    RegionSource(Deployments deployments, ManagementService management, ModelChecks checks, ObjectProvider<InitialModels> initial) {
+    RegionSource(
+            Deployments deployments,
+            ManagementService management,
+            ModelChecks checks,
+            ObjectProvider<InitialModels> initial) {
         this.deployments = deployments;
         this.management = management;
         this.checks = checks;

@@ -49,7 +49,10 @@ public class StartableProcesses {
                 .map(it -> new StartableProcess(
                         definition.getKey(),
                         definition.getId(),
-                        process.getChildElementsByType(StartEvent.class).iterator().next().getId(),
+                        process.getChildElementsByType(StartEvent.class)
+                                .iterator()
+                                .next()
+                                .getId(),
                         it.form(),
                         it.starters()));
     }

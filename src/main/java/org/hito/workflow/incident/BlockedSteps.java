@@ -36,7 +36,16 @@ public class BlockedSteps {
     private final StepWaivers waivers;
     private final Processes processes;
 
-    BlockedSteps(ModelIncidents incidents, ExternalTasks externalTasks, ExternalTaskService engine, TaskRepairs tasks, TaskNames names, Models models, RepairRules rules, StepWaivers waivers, Processes processes) {
+    BlockedSteps(
+            ModelIncidents incidents,
+            ExternalTasks externalTasks,
+            ExternalTaskService engine,
+            TaskRepairs tasks,
+            TaskNames names,
+            Models models,
+            RepairRules rules,
+            StepWaivers waivers,
+            Processes processes) {
         this.incidents = incidents;
         this.externalTasks = externalTasks;
         this.engine = engine;
@@ -71,7 +80,9 @@ public class BlockedSteps {
 
     /** Empty if a worker has just finished the task. */
     public Optional<BlockedStep> of(ExternalTasks.Stuck stuck) {
-        return Optional.ofNullable(engine.createExternalTaskQuery().externalTaskId(stuck.id()).singleResult())
+        return Optional.ofNullable(engine.createExternalTaskQuery()
+                        .externalTaskId(stuck.id())
+                        .singleResult())
                 .map(it -> new BlockedStep.External(
                         it.getId(),
                         it.getProcessDefinitionId(),

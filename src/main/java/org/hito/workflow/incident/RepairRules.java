@@ -72,7 +72,10 @@ public class RepairRules {
                     .map(FormField::key)
                     .toList();
         }
-        return answers.variables(step.definition()).externalStep(step.element()).outputs().keySet();
+        return answers.variables(step.definition())
+                .externalStep(step.element())
+                .outputs()
+                .keySet();
     }
 
     /** The forms of the steps that no chamber may remove. */

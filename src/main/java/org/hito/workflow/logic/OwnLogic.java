@@ -47,7 +47,9 @@ class OwnLogic {
         List<RuleTask> tasks = variables(execution).ruleTasks().stream()
                 .filter(it -> it.result().name().equals(name))
                 .toList();
-        return tasks.size() == 1 ? evaluate(execution, tasks.get(0)) : answers.latest(execution, name, () -> scope(execution).map(TaskScope::initiative));
+        return tasks.size() == 1
+                ? evaluate(execution, tasks.get(0))
+                : answers.latest(execution, name, () -> scope(execution).map(TaskScope::initiative));
     }
 
     void runRuleTask(ExecutionEntity execution) {

@@ -44,7 +44,12 @@ public class ProcessAnswers {
     private final JsonMapper json;
     private final Map<String, OwnVariables> byDefinition = new ConcurrentHashMap<>();
 
-    ProcessAnswers(RepositoryService repository, FormEntries entries, List<GivenAnswers> given, JdbcClient jdbc, JsonMapper json) {
+    ProcessAnswers(
+            RepositoryService repository,
+            FormEntries entries,
+            List<GivenAnswers> given,
+            JdbcClient jdbc,
+            JsonMapper json) {
         this.repository = repository;
         this.entries = entries;
         this.given = given;
@@ -135,7 +140,6 @@ public class ProcessAnswers {
                 .forEach(it -> files.put(it.getName(), it.getBytes()));
         String file = definition.getResourceName();
         // The engine's cached model is not safe to read from several threads.
-        return OwnVariables.of(
-                file, ConnectedModel.read(Objects.requireNonNull(files.get(file))), files, Set.of());
+        return OwnVariables.of(file, ConnectedModel.read(Objects.requireNonNull(files.get(file))), files, Set.of());
     }
 }

@@ -98,7 +98,8 @@ final class CatchUpPlan {
         List<FlowNode> planned = graph.nodes(pending);
         Predicate<FlowNode> awaitsChoice = node -> node instanceof BoundaryEvent
                 || (path.isConditional(node) && planned.stream().anyMatch(it -> graph.precedes(it, node)));
-        return new Walk(busy).from(planned.stream().filter(awaitsChoice.negate()).toList());
+        return new Walk(busy)
+                .from(planned.stream().filter(awaitsChoice.negate()).toList());
     }
 
     /**

@@ -47,7 +47,6 @@ class CatchUpTasks {
 
     CatchUpTasks(
             RuntimeService runtime,
-            
             InstanceState state,
             ProcessTree tree,
             Models models,
@@ -101,8 +100,7 @@ class CatchUpTasks {
                     .collect(Collectors.toSet());
             List<FlowNode> undecided = graph.nodes(List.of(ids.split(" ")));
             return graph.from(undecided).stream()
-                    .filter(it -> undecided.contains(it)
-                            || (CatchUpPlan.supports(it) && !visited.contains(it.getId())))
+                    .filter(it -> undecided.contains(it) || (CatchUpPlan.supports(it) && !visited.contains(it.getId())))
                     .map(FlowNode::getId)
                     .toList();
         }

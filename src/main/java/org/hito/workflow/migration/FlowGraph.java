@@ -54,12 +54,15 @@ final class FlowGraph {
 
     private Map<String, List<UserTask>> tasksMissingIn(FlowGraph other) {
         return tasks().stream()
-                .filter(it -> it.getCamundaFormRef() != null && other.find(it.getId()).isEmpty())
+                .filter(it ->
+                        it.getCamundaFormRef() != null && other.find(it.getId()).isEmpty())
                 .collect(Collectors.groupingBy(UserTask::getCamundaFormRef));
     }
 
     List<UserTask> tasksWith(String form) {
-        return tasks().stream().filter(it -> form.equals(it.getCamundaFormRef())).toList();
+        return tasks().stream()
+                .filter(it -> form.equals(it.getCamundaFormRef()))
+                .toList();
     }
 
     private Collection<UserTask> tasks() {

@@ -56,7 +56,8 @@ class InstanceMigrator {
             CatchUpTasks catchUp,
             StepWaivers waivers,
             ProcessTree tree,
-            Models models, OutdatedAnswers outdatedAnswers) {
+            Models models,
+            OutdatedAnswers outdatedAnswers) {
         this.runtime = runtime;
         this.state = state;
         this.definitions = definitions;
@@ -144,7 +145,9 @@ class InstanceMigrator {
             Replay path = replay(target, instance.latest(), moves.positions());
             Set<FlowNode> required = new HashSet<>(inTarget(openCatchUp));
             outdated.forEach(it -> required.addAll(askAgain(it, path)));
-            path.skipped().stream().filter(it -> !required.contains(it)).forEach(it -> skip(it, path.isConditional(it)));
+            path.skipped().stream()
+                    .filter(it -> !required.contains(it))
+                    .forEach(it -> skip(it, path.isConditional(it)));
             finished.retainAll(target.from(moves.positions()));
             finished.forEach(it -> report(Kind.TASK_ADDED, it.getId(), "asked-again"));
             List<FlowNode> starts = Stream.concat(
@@ -166,10 +169,11 @@ class InstanceMigrator {
         /** The tasks that the old model would not have asked again. */
         private Set<FlowNode> finishedTasks(List<String> current) {
             Set<FlowNode> ahead = source.from(source.nodes(current));
-            return new HashSet<>(inTarget(source.nodes(tree.instance(instance.id()).finishedElements()).stream()
-                    .filter(it -> it instanceof UserTask && !ahead.contains(it))
-                    .map(FlowNode::getId)
-                    .toList()));
+            return new HashSet<>(
+                    inTarget(source.nodes(tree.instance(instance.id()).finishedElements()).stream()
+                            .filter(it -> it instanceof UserTask && !ahead.contains(it))
+                            .map(FlowNode::getId)
+                            .toList()));
         }
 
         /** @return the finished tasks that must ask the question again */
@@ -250,7 +254,9 @@ class InstanceMigrator {
                     waivers.add(instance.initiative(), instance.businessKey(), step, request.grounds());
                 }
             } else if (step instanceof ServiceTask
-                    || !(step instanceof BoundaryEvent || step.getChildElementsByType(TimerEventDefinition.class).isEmpty())) {
+                    || !(step instanceof BoundaryEvent
+                            || step.getChildElementsByType(TimerEventDefinition.class)
+                                    .isEmpty())) {
                 report(Kind.TIMER_CHANGED, step.getId(), "dropped");
             }
         }

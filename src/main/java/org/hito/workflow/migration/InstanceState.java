@@ -67,14 +67,14 @@ class InstanceState {
     /** Starts a user task beside the other tokens, and gives it a priority. Works inside an engine command too. */
     void startTask(String instance, FlowNode task, int priority) {
         engine.getCommandExecutorTxRequired().execute(context -> {
-            
             engine.getRuntimeService()
                     .createProcessInstanceModification(instance)
                     .startBeforeActivity(task.getId())
                     .execute();
             context.getDbEntityManager().getCachedEntitiesByType(TaskEntity.class).stream()
                     .filter(it -> task.getId().equals(it.getTaskDefinitionKey()))
-                    .filter(it -> context.getDbEntityManager().getDbEntityCache().isTransient(it))
+                    .filter(it ->
+                            context.getDbEntityManager().getDbEntityCache().isTransient(it))
                     .forEach(it -> it.setPriority(priority));
             return true;
         });

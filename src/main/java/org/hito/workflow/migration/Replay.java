@@ -112,7 +112,10 @@ final class Replay {
             missing.add(node);
         }
         boolean waits = waitsFor(node, it -> true)
-                || (inDoubt && skipped && node instanceof ExclusiveGateway && node.getOutgoing().size() > 1);
+                || (inDoubt
+                        && skipped
+                        && node instanceof ExclusiveGateway
+                        && node.getOutgoing().size() > 1);
         for (SequenceFlow flow : waits ? FlowGraph.outgoing(node) : choices.at(node)) {
             if (stop.test(flow.getTarget())) {
                 arrivals.add(flow);
@@ -135,8 +138,10 @@ final class Replay {
                 .toList();
         return missing.stream()
                 .dropWhile(it -> !(it instanceof UserTask && tasks.test(it)))
-                .anyMatch(step -> names.stream().anyMatch(name -> step instanceof UserTask task
-                        ? tasks.test(task) && facts.asks(task, name)
-                        : step instanceof BusinessRuleTask rule && name.equals(rule.getCamundaResultVariable())));
+                .anyMatch(step -> names.stream()
+                        .anyMatch(name -> step instanceof UserTask task
+                                ? tasks.test(task) && facts.asks(task, name)
+                                : step instanceof BusinessRuleTask rule
+                                        && name.equals(rule.getCamundaResultVariable())));
     }
 }

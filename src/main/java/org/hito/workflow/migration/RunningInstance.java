@@ -9,7 +9,14 @@ import java.util.UUID;
  * @param latest the newest definition of its process
  */
 record RunningInstance(
-        String id, String root, UUID initiative, String businessKey, String process, String definition, String latest, boolean suspended) {
+        String id,
+        String root,
+        UUID initiative,
+        String businessKey,
+        String process,
+        String definition,
+        String latest,
+        boolean suspended) {
 
     /** Votes and consultations finish on the model that they started with. */
     static final Set<String> VOTES = Set.of("council-approval", "council-session", "advisory-opinion");

@@ -80,7 +80,8 @@ public class RunningInstances {
     List<RunningInstance> outdated(UUID initiative) {
         return jdbc.sql(
                         "SELECT e.id_ AS id, e.root_proc_inst_id_ AS root, v.text_::uuid AS initiative, d.key_ AS process, d.id_ AS definition,"
-                                + " e.business_key_ AS business_key, newest.id_ AS latest, e.suspension_state_ = 2 AS suspended" + FROM
+                                + " e.business_key_ AS business_key, newest.id_ AS latest, e.suspension_state_ = 2 AS suspended"
+                                + FROM
                                 + """
                                   CROSS JOIN LATERAL (SELECT id_ FROM act_re_procdef WHERE key_ = d.key_ ORDER BY version_ DESC LIMIT 1) newest
                                   LEFT JOIN act_ru_execution caller ON caller.id_ = e.super_exec_

@@ -54,7 +54,8 @@ class TaskChanges {
             DeployedForms forms,
             Moments moments,
             JdbcClient jdbc,
-            JsonMapper json, RunningInstances instances) {
+            JsonMapper json,
+            RunningInstances instances) {
         this.tasks = tasks;
         this.projection = projection;
         this.catchUp = catchUp;
@@ -86,7 +87,9 @@ class TaskChanges {
         return jdbc.sql("SELECT data, saved_by, saved_at FROM inbox_draft WHERE task = ?")
                 .param(task.id())
                 .query((row, n) -> new Draft(
-                        (ObjectNode) json.readTree(row.getString(1)), row.getObject(2, UUID.class), row.getTimestamp(3)))
+                        (ObjectNode) json.readTree(row.getString(1)),
+                        row.getObject(2, UUID.class),
+                        row.getTimestamp(3)))
                 .optional();
     }
 
@@ -113,7 +116,7 @@ class TaskChanges {
         });
         added.forEach((id, task) -> {
             if (catchUp.inTreeOf(task.row.processInstance()).stream()
-                            .noneMatch(it -> it.id().equals(id))) {
+                    .noneMatch(it -> it.id().equals(id))) {
                 changes.add(
                         Kind.TASK_ADDED,
                         task.row.element(),
@@ -136,9 +139,10 @@ class TaskChanges {
             return null;
         }
         added.remove(next.row.id());
-        old.draft.ifPresent(it -> jdbc.sql("INSERT INTO inbox_draft (task, data, saved_by, saved_at) VALUES (?, ?, ?, ?)")
-                .params(next.row.id(), it.data.toString(), it.savedBy, it.savedAt)
-                .update());
+        old.draft.ifPresent(
+                it -> jdbc.sql("INSERT INTO inbox_draft (task, data, saved_by, saved_at) VALUES (?, ?, ?, ?)")
+                        .params(next.row.id(), it.data.toString(), it.savedBy, it.savedAt)
+                        .update());
         return new OpenTask(next.row, next.name, next.holders, next.form, old.draft);
     }
 

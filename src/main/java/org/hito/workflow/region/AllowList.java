@@ -40,10 +40,20 @@ final class AllowList {
             "http://www.omg.org/spec/BPMN/20100524/DI",
             "http://camunda.org/schema/modeler/1.0");
 
-    private static final Set<String> DRAWINGS =
-            Set.of("collaboration", "laneSet", "textAnnotation", "association", "group", "category",
-            "dataObject", "dataObjectReference", "dataStore", "dataStoreReference", "dataInputAssociation",
-            "dataOutputAssociation", "ioSpecification");
+    private static final Set<String> DRAWINGS = Set.of(
+            "collaboration",
+            "laneSet",
+            "textAnnotation",
+            "association",
+            "group",
+            "category",
+            "dataObject",
+            "dataObjectReference",
+            "dataStore",
+            "dataStoreReference",
+            "dataInputAssociation",
+            "dataOutputAssociation",
+            "ioSpecification");
 
     /** What to draw instead, by a pattern for the name of the unsupported element or attribute. */
     private static final Map<String, String> ALTERNATIVES = Map.of(
@@ -167,7 +177,9 @@ final class AllowList {
         boolean warnInside = warn && allowed != null;
         attributes(element).forEach(it -> attribute(name, it, id, warnInside));
         String text = DomUtils.getTextValue(element).strip();
-        if (CONDITIONS.contains(name) ? !conditions.isCondition(MemberCondition.rewrite(text)) : !expressions.permits(text)) {
+        if (CONDITIONS.contains(name)
+                ? !conditions.isCondition(MemberCondition.rewrite(text))
+                : !expressions.permits(text)) {
             rejectExpression(id, text);
         }
         DomUtils.getChildElements(element).forEach(it -> element(it, id, warnInside));

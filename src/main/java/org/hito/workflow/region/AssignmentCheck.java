@@ -53,7 +53,8 @@ public final class AssignmentCheck {
             if (assignment.groups().contains(RequestModel.REQUESTER)
                     && TaskAssignment.isOwn(process)
                     && RequestModel.of(model).isEmpty()) {
-                faults.add(ModelFault.notice(file, id, "role-not-held", RequestModel.REQUESTER, roles(MethodCheck.LIFE)));
+                faults.add(
+                        ModelFault.notice(file, id, "role-not-held", RequestModel.REQUESTER, roles(MethodCheck.LIFE)));
             }
             if (followsHoldOrWithdrawal(task)) {
                 faults.add(ModelFault.warning(file, id, "step-in-hold"));
@@ -153,14 +154,16 @@ public final class AssignmentCheck {
             }
             BiConsumer<String, List<String>> checkGroups = (element, names) -> names.stream()
                     .filter(it -> !TaskAssignment.ROLES.contains(it) && !groupExists.test(it))
-                    .forEach(it -> notices.add(ModelFault.notice(file, element, "group-unknown", it).namedIn(model)));
+                    .forEach(it -> notices.add(ModelFault.notice(file, element, "group-unknown", it)
+                            .namedIn(model)));
             RequestModel.of(model).ifPresent(it -> checkGroups.accept(ModelFiles.id(file), it.starters()));
             for (UserTask task : model.getModelElementsByType(UserTask.class)) {
                 TaskAssignment assignment = TaskAssignment.of(task);
                 if (assignment.person().isEmpty()) {
                     checkGroups.accept(task.getId(), assignment.groups());
                 } else if (!personExists.test(assignment.person())) {
-                    notices.add(ModelFault.notice(file, task.getId(), "person-unknown", assignment.person()).namedIn(model));
+                    notices.add(ModelFault.notice(file, task.getId(), "person-unknown", assignment.person())
+                            .namedIn(model));
                 }
             }
             model.getModelElementsByType(ServiceTask.class)

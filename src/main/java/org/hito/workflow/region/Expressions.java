@@ -42,7 +42,8 @@ final class Expressions {
         return EMBEDDED.matcher(text)
                 .results()
                 .map(MatchResult::group)
-                .allMatch(it -> released.contains(it) || BUSINESS_KEY.matcher(it).matches() || isCondition(it));
+                .allMatch(
+                        it -> released.contains(it) || BUSINESS_KEY.matcher(it).matches() || isCondition(it));
     }
 
     /** Accepts known variables and constants, combined by comparisons, {@code and}, {@code or}, {@code not} and parentheses. */

@@ -30,7 +30,9 @@ final class FileCheck {
             if (!twins.isEmpty()) {
                 faults.add(ModelFault.error(file, "", "name-taken", twins.get(0)));
             } else if (name.endsWith(".form") && !models.contains("formRef" + reference)
-                    || name.endsWith(".bpmn") && !models.contains("calledElement" + reference) && !isRequest(file, all.get(file))) {
+                    || name.endsWith(".bpmn")
+                            && !models.contains("calledElement" + reference)
+                            && !isRequest(file, all.get(file))) {
                 faults.add(ModelFault.notice(file, "", "file-unused"));
             }
         }

@@ -143,9 +143,8 @@ final class FlowIndex {
         do {
             known = reached.size();
             List<Node> nodes = reached.stream().map(this::node).toList();
-            nodes.forEach(node -> triggers(node.id()).stream()
-                    .filter(Trigger::interrupting)
-                    .forEach(it -> reached.add(it.event())));
+            nodes.forEach(node ->
+                    triggers(node.id()).stream().filter(Trigger::interrupting).forEach(it -> reached.add(it.event())));
             nodes.stream()
                     .filter(it -> it.element() instanceof SubProcess)
                     .forEach(it -> reached.addAll(starts(it.id())));

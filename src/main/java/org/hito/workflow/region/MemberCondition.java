@@ -31,7 +31,8 @@ public record MemberCondition(String quantifier, String test) {
         return CALL.matcher(text)
                 .replaceAll(it -> it.group(1) == null
                         ? Matcher.quoteReplacement(it.group())
-                        : it.group(1) + "__x" + HexFormat.of().formatHex(it.group(2).strip().getBytes(UTF_8)));
+                        : it.group(1) + "__x"
+                                + HexFormat.of().formatHex(it.group(2).strip().getBytes(UTF_8)));
     }
 
     /** Empty for an ordinary variable. */

@@ -16,7 +16,13 @@ import org.springframework.context.MessageSource;
  * @param key the message, without its prefix {@code model-check.}
  * @param name how Camunda Modeler shows the element, if it is part of a process
  */
-public record ModelFault(String file, String element, Severity severity, String key, List<Object> arguments, @Nullable ElementName name) {
+public record ModelFault(
+        String file,
+        String element,
+        Severity severity,
+        String key,
+        List<Object> arguments,
+        @Nullable ElementName name) {
 
     public ModelFault(String file, String element, Severity severity, String key, List<Object> arguments) {
         this(file, element, severity, key, arguments, null);

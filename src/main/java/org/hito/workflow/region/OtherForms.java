@@ -65,9 +65,8 @@ final class OtherForms {
     private Set<Form> within(String process, boolean ofInitiative, Set<String> seen) {
         Set<Form> forms = new LinkedHashSet<>();
         if (TaskAssignment.isExtensible(process) && seen.add(process)) {
-            ModelFiles.process(process, files).ifPresent(file -> index(file)
-                    .ifPresent(index ->
-                            index.nodes().forEach(it -> forms.addAll(of(file, it.element(), ofInitiative, seen)))));
+            ModelFiles.process(process, files).ifPresent(file -> index(file).ifPresent(index -> index.nodes()
+                    .forEach(it -> forms.addAll(of(file, it.element(), ofInitiative, seen)))));
         }
         return forms;
     }

@@ -34,7 +34,9 @@ final class OwnCallCheck {
     private static boolean isImplied(ModelElementInstance extension) {
         return extension instanceof CamundaProperties
                 || extension instanceof CamundaIn in
-                        && (Expressions.BUSINESS_KEY.matcher(Objects.toString(in.getCamundaBusinessKey(), "")).matches()
+                        && (Expressions.BUSINESS_KEY
+                                        .matcher(Objects.toString(in.getCamundaBusinessKey(), ""))
+                                        .matches()
                                 || "initiativeId".equals(in.getCamundaSource())
                                         && "initiativeId".equals(in.getCamundaTarget()));
     }

@@ -107,8 +107,7 @@ final class ProcessCheck {
         if (!attribute(task, "formRefBinding").equals("deployment")) {
             refuse(task, "form-binding");
         }
-
-        }
+    }
 
     private void userTask(UserTask task) {
         if (task.getDocumentations().stream().allMatch(it -> it.getTextContent().isBlank())) {

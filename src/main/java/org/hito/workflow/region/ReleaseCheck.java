@@ -58,7 +58,9 @@ final class ReleaseCheck {
             }
         }
         String folder = file.substring(0, file.lastIndexOf('/') + 1);
-        if (!folder.equals("i18n/") && !folder.endsWith("/" + RequestModel.FOLDER + "/") && shipped.keySet().stream().noneMatch(it -> it.startsWith(folder))) {
+        if (!folder.equals("i18n/")
+                && !folder.endsWith("/" + RequestModel.FOLDER + "/")
+                && shipped.keySet().stream().noneMatch(it -> it.startsWith(folder))) {
             faults.add(ModelFault.error(file, "", "folder-unknown"));
         }
     }
@@ -89,7 +91,8 @@ final class ReleaseCheck {
             // The simulation ignores unsupported elements, so it may be wrong about a folder that has some.
             boolean certain = !has(file, "unsupported")
                     && !has(file, "members-loop")
-                    && (shipped.containsKey(file) || !ModelFiles.withForms(model).isEmpty());
+                    && (shipped.containsKey(file)
+                            || !ModelFiles.withForms(model).isEmpty());
             SimulationCheck.faults(file, model, shipped, all).forEach(it -> faults.add(certain ? it : it.asWarning()));
             if (TaskAssignment.isExtensible(ModelFiles.id(file))) {
                 faults.addAll(Consequences.of(file, new FlowIndex(model)));

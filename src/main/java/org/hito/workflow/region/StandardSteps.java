@@ -63,7 +63,8 @@ final class StandardSteps {
 
     private boolean isStandard(FlowNode node) {
         String behaviour = behaviour(node);
-        if (free.contains(behaviour) || RequestModel.isVote(node)
+        if (free.contains(behaviour)
+                || RequestModel.isVote(node)
                 || behaviour.equals(Vocabulary.REMINDER)
                 || node instanceof ServiceTask task && ReminderTask.borrowsDelegate(task)) {
             return false;
@@ -96,7 +97,8 @@ final class StandardSteps {
     static boolean waits(FlowNode node) {
         return node instanceof UserTask
                 || node instanceof CallActivity
-                || node instanceof IntermediateCatchEvent && ConnectedModel.link(node).isEmpty()
+                || node instanceof IntermediateCatchEvent
+                        && ConnectedModel.link(node).isEmpty()
                 || node instanceof EventBasedGateway
                 || node instanceof ServiceTask task && task.getCamundaTopic() != null;
     }

@@ -23,8 +23,16 @@ public record TaskAssignment(String form, List<String> groups, String person, St
     public static final int MAX_WORKING_DAYS = 365;
 
     /** The role names that Hito defines. No group may have one as its key. */
-    public static final Set<String> ROLES =
-            Set.of("director", "professional", "secretary", "chair", "group", "owner", "seat", "adviser", RequestModel.REQUESTER);
+    public static final Set<String> ROLES = Set.of(
+            "director",
+            "professional",
+            "secretary",
+            "chair",
+            "group",
+            "owner",
+            "seat",
+            "adviser",
+            RequestModel.REQUESTER);
 
     private static final Set<String> EXTENSIBLE = Set.of(
             "initiative-lifecycle",

@@ -17,17 +17,18 @@ public record DoneStep(String title, @Nullable String author, Instant at, List<F
     /** The step as plain text, for readers who get no document. */
     public List<String> lines() {
         String heading = author == null ? title : title + " (" + author + ")";
-        return Stream.concat(Stream.of(heading), values.stream().flatMap(DoneStep::lines)).toList();
+        return Stream.concat(Stream.of(heading), values.stream().flatMap(DoneStep::lines))
+                .toList();
     }
 
     private static Stream<String> lines(FormValue value) {
         return switch (value.kind()) {
             case SECTION -> value.inside().stream().flatMap(DoneStep::lines);
-            case TABLE -> value.rows().stream()
-                    .map(row -> row.stream()
-                            .filter(it -> !it.empty())
-                            .map(DoneStep::pair)
-                            .collect(Collectors.joining("; ", "• ", "")));
+            case TABLE ->
+                value.rows().stream().map(row -> row.stream()
+                        .filter(it -> !it.empty())
+                        .map(DoneStep::pair)
+                        .collect(Collectors.joining("; ", "• ", "")));
             default -> Stream.of("• " + pair(value));
         };
     }

@@ -13,6 +13,7 @@ class HandOverRecords implements RecordDeclaration {
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(RecordType.withoutTable("task-hand-over").readableBy(READERS).events(HandOverTask.HANDED_OVER));
+        return List.of(
+                RecordType.withoutTable("task-hand-over").readableBy(READERS).events(HandOverTask.HANDED_OVER));
     }
 }

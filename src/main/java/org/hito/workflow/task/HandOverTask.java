@@ -39,7 +39,16 @@ public class HandOverTask {
     private final ApplicationEventPublisher events;
     private final InputChecks checks;
 
-    HandOverTask(MyTasks myTasks, TaskTable table, TaskRouter router, TaskNames names, People people, Notices notices, Trail trail, ApplicationEventPublisher events, InputChecks checks) {
+    HandOverTask(
+            MyTasks myTasks,
+            TaskTable table,
+            TaskRouter router,
+            TaskNames names,
+            People people,
+            Notices notices,
+            Trail trail,
+            ApplicationEventPublisher events,
+            InputChecks checks) {
         this.myTasks = myTasks;
         this.table = table;
         this.router = router;
@@ -64,8 +73,9 @@ public class HandOverTask {
     public void execute(String id, @Nullable String username) {
         table.lockOpen(id);
         TaskInHand task = myTasks.inHand(id);
-        Optional<PersonView> chosen =
-                candidates(task).stream().filter(it -> it.username().equals(username)).findFirst();
+        Optional<PersonView> chosen = candidates(task).stream()
+                .filter(it -> it.username().equals(username))
+                .findFirst();
         if (chosen.isEmpty()) {
             String code = username == null || username.isBlank() ? "required" : "option";
             checks.reject("hand-over-task", List.of(FieldError.of("person", code)));
@@ -83,7 +93,9 @@ public class HandOverTask {
         Permission.granted()
                 .unless(row.state() != TaskRow.State.OPEN, () -> StateMoved.slip("problem.task-done"))
                 .unless(row.held(), () -> new StateMoved("problem.initiative-is.ON_HOLD"))
-                .unless(row.assignee() != null && !self.equals(row.assignee()), () -> new StateMoved("problem.task-taken"))
+                .unless(
+                        row.assignee() != null && !self.equals(row.assignee()),
+                        () -> new StateMoved("problem.task-taken"))
                 .require();
         // A vote or an opinion is personal.
         if (row.seat() != null || Audience.inPerson(task.audience())) {
@@ -102,7 +114,14 @@ public class HandOverTask {
                 Map.of("sender", people.current().displayName(), "title", names.of(row), "path", "/tasks/" + row.id()),
                 row.initiative());
         events.publishEvent(new TaskHandedOver(
-                new TaskOpened(row.id(), row.process(), row.processInstance(), row.element(), row.initiative(), null, recipient),
+                new TaskOpened(
+                        row.id(),
+                        row.process(),
+                        row.processInstance(),
+                        row.element(),
+                        row.initiative(),
+                        null,
+                        recipient),
                 colleague));
     }
 }

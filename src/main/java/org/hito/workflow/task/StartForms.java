@@ -33,7 +33,15 @@ public class StartForms {
     private final CurrentActor actor;
     private final Clock clock;
 
-    StartForms(TaskTable table, TaskForms forms, DeployedForms deployed, Processes processes, JdbcClient jdbc, Trail trail, CurrentActor actor, Clock clock) {
+    StartForms(
+            TaskTable table,
+            TaskForms forms,
+            DeployedForms deployed,
+            Processes processes,
+            JdbcClient jdbc,
+            Trail trail,
+            CurrentActor actor,
+            Clock clock) {
         this.table = table;
         this.forms = forms;
         this.deployed = deployed;
@@ -79,7 +87,13 @@ public class StartForms {
                 null,
                 process.key());
         table.insert(row, List.of(Audience.key(Audience.NAMED, person)));
-        table.done(row.id(), person, now, UUID.randomUUID(), validated.form().form(), validated.data().toString());
+        table.done(
+                row.id(),
+                person,
+                now,
+                UUID.randomUUID(),
+                validated.form().form(),
+                validated.data().toString());
         trail.record(CompleteTask.entry(row, validated.form(), validated.accepted(), now));
         processes.start(process.key(), businessKey, Map.of("initiativeId", initiative.toString()));
         jdbc.sql("UPDATE inbox_task SET process_instance = ? WHERE id = ?")

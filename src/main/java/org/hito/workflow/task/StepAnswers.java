@@ -32,7 +32,14 @@ public class StepAnswers {
     private final People people;
     private final MessageSource messages;
 
-    StepAnswers(FormEntries entries, WaivedSteps waived, DeployedForms forms, FormTextSource texts, Documents documents, People people, MessageSource messages) {
+    StepAnswers(
+            FormEntries entries,
+            WaivedSteps waived,
+            DeployedForms forms,
+            FormTextSource texts,
+            Documents documents,
+            People people,
+            MessageSource messages) {
         this.entries = entries;
         this.waived = waived;
         this.forms = forms;
@@ -56,8 +63,8 @@ public class StepAnswers {
     List<DoneStep> waived(String businessKey) {
         String label = messages.getMessage("steps.waived", null, LocaleContextHolder.getLocale());
         return waived.about(businessKey).stream()
-                .map(it -> new DoneStep(
-                        it.step(), null, it.at(), List.of(FormValue.of("grounds", label, it.grounds()))))
+                .map(it ->
+                        new DoneStep(it.step(), null, it.at(), List.of(FormValue.of("grounds", label, it.grounds()))))
                 .toList();
     }
 
@@ -73,7 +80,9 @@ public class StepAnswers {
                 .collect(Collectors.toMap(FormDocument::id, it -> it));
         Map<UUID, PersonView> authors =
                 people.all(steps.stream().map(FormEntry::author).collect(Collectors.toSet()));
-        return steps.stream().map(it -> view(it, authors.get(it.author()), files)).toList();
+        return steps.stream()
+                .map(it -> view(it, authors.get(it.author()), files))
+                .toList();
     }
 
     private DoneStep view(FormEntry entry, @Nullable PersonView author, Map<String, FormDocument> files) {

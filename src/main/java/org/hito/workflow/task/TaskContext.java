@@ -51,7 +51,13 @@ public class TaskContext implements ReadGrant {
     private final TaskForms forms;
     private final CurrentActor actor;
 
-    TaskContext(MyTasks myTasks, TaskTable table, FormEntries entries, StepAnswers answers, TaskForms forms, CurrentActor actor) {
+    TaskContext(
+            MyTasks myTasks,
+            TaskTable table,
+            FormEntries entries,
+            StepAnswers answers,
+            TaskForms forms,
+            CurrentActor actor) {
         this.myTasks = myTasks;
         this.table = table;
         this.entries = entries;
@@ -101,7 +107,9 @@ public class TaskContext implements ReadGrant {
     }
 
     private static boolean isRecent(FormEntry entry, TaskRow task, Instant since) {
-        return entry.isOwnStep() && !entry.form().equals(task.form()) && !entry.at().isBefore(since);
+        return entry.isOwnStep()
+                && !entry.form().equals(task.form())
+                && !entry.at().isBefore(since);
     }
 
     @Override

@@ -164,7 +164,8 @@ public class TaskForms {
             KnownAnswers knownAnswers,
             ReadOnlyAnswers readOnlyAnswers,
             JsonMapper json,
-            List<FormHandler<?>> handlers, UnavailableTasks unavailable) {
+            List<FormHandler<?>> handlers,
+            UnavailableTasks unavailable) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;

@@ -86,7 +86,8 @@ public class TaskPage {
             People people,
             CurrentActor currentActor,
             TaskContext context,
-            Team team, UnavailableTasks unavailable) {
+            Team team,
+            UnavailableTasks unavailable) {
         this.myTasks = myTasks;
         this.models = models;
         this.processes = processes;

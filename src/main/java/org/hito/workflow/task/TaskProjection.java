@@ -47,7 +47,8 @@ public class TaskProjection implements TaskWatcher {
             WorkingDays days,
             Trail trail,
             ApplicationEventPublisher events,
-            Clock clock, UnavailableTasks unavailable) {
+            Clock clock,
+            UnavailableTasks unavailable) {
         this.table = table;
         this.router = router;
         this.assignments = assignments;

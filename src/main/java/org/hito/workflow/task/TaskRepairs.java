@@ -20,7 +20,13 @@ public class TaskRepairs {
     private final Processes processes;
     private final ApplicationEventPublisher events;
 
-    TaskRepairs(TaskTable table, TaskProjection projection, TaskRouter router, UnavailableTasks unavailable, Processes processes, ApplicationEventPublisher events) {
+    TaskRepairs(
+            TaskTable table,
+            TaskProjection projection,
+            TaskRouter router,
+            UnavailableTasks unavailable,
+            Processes processes,
+            ApplicationEventPublisher events) {
         this.table = table;
         this.projection = projection;
         this.router = router;
@@ -30,7 +36,9 @@ public class TaskRepairs {
     }
 
     public Optional<TaskRow> findOpen(String id) {
-        return table.all(List.of(id)).stream().filter(it -> it.state() == TaskRow.State.OPEN).findFirst();
+        return table.all(List.of(id)).stream()
+                .filter(it -> it.state() == TaskRow.State.OPEN)
+                .findFirst();
     }
 
     public boolean lacksForm(TaskRow task) {

@@ -61,9 +61,10 @@ class TaskRouter {
 
     /** A chamber's own process that another one calls works on the caller's record, with its roles and its dossier. */
     static ExecutionEntity owner(ExecutionEntity execution) {
-        ExecutionEntity caller = TaskAssignment.isOwn(execution.getProcessDefinition().getKey())
-                ? execution.getProcessInstance().getSuperExecution()
-                : null;
+        ExecutionEntity caller =
+                TaskAssignment.isOwn(execution.getProcessDefinition().getKey())
+                        ? execution.getProcessInstance().getSuperExecution()
+                        : null;
         return caller == null ? execution : owner(caller);
     }
 
@@ -129,9 +130,10 @@ class TaskRouter {
      * else holds goes to the director, the chair or the rest of the team, in this order.
      */
     private Route inRequest(TaskAssignment assignment, TaskScope scope, UUID requester) {
-        List<String> drawn = assignment.person().isEmpty() && assignment.groups().contains(RequestModel.REQUESTER)
-                ? named(holders(drawn(assignment, scope)).stream()).toList()
-                : others(drawn(assignment, scope), requester);
+        List<String> drawn =
+                assignment.person().isEmpty() && assignment.groups().contains(RequestModel.REQUESTER)
+                        ? named(holders(drawn(assignment, scope)).stream()).toList()
+                        : others(drawn(assignment, scope), requester);
         if (!drawn.isEmpty()) {
             return new Route(Routing.CUSTOM, drawn);
         }

@@ -112,11 +112,15 @@ class TaskTable {
     }
 
     void markPerMember(String id) {
-        jdbc.sql("UPDATE inbox_task SET per_member = true WHERE id = ?").param(id).update();
+        jdbc.sql("UPDATE inbox_task SET per_member = true WHERE id = ?")
+                .param(id)
+                .update();
     }
 
     void reassignTo(String id, UUID person) {
-        jdbc.sql("UPDATE inbox_task SET reassigned_to = ? WHERE id = ?").params(person, id).update();
+        jdbc.sql("UPDATE inbox_task SET reassigned_to = ? WHERE id = ?")
+                .params(person, id)
+                .update();
     }
 
     Optional<UUID> reassignedTo(String id) {

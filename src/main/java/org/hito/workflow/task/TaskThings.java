@@ -71,7 +71,8 @@ public class TaskThings {
             TaskNames names,
             Initiatives initiatives,
             ObjectProvider<ProjectNames> projects,
-            ObjectProvider<TaskSubjects> subjects, UnavailableTasks unavailable) {
+            ObjectProvider<TaskSubjects> subjects,
+            UnavailableTasks unavailable) {
         this.table = table;
         this.names = names;
         this.initiatives = initiatives;
@@ -166,9 +167,8 @@ public class TaskThings {
     private Map<String, String> told(List<TaskRow> rows) {
         Map<String, String> all = new HashMap<>();
         subjects.obtain().forEach(teller -> {
-            List<TaskRow> its = rows.stream()
-                    .filter(row -> teller.covers(row.process()))
-                    .toList();
+            List<TaskRow> its =
+                    rows.stream().filter(row -> teller.covers(row.process())).toList();
             if (!its.isEmpty()) {
                 all.putAll(subjects(teller, its));
             }

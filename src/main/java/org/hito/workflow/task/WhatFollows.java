@@ -75,21 +75,17 @@ public class WhatFollows {
     public Following after(String done) {
         TaskRow row = myTasks.inHand(done).row();
         List<TaskRow> open = table.openOf(row.businessKey(), null);
-        Optional<String> next = open.stream()
-                .filter(this::offered)
-                .map(TaskRow::id)
-                .findFirst();
+        Optional<String> next =
+                open.stream().filter(this::offered).map(TaskRow::id).findFirst();
         if (next.isPresent()) {
             return new Following(next.get(), say("inbox.completed.next"));
         }
         Instant since = row.doneAt();
         // Whoever answers for a seat does not see the work that their answer sets off.
         List<TaskRow> opened = since == null || row.seat() != null ? List.of() : table.openedAfter(row, since);
-        Optional<TaskRow> ahead = opened.stream()
-                .findFirst()
-                .or(() -> open.stream()
-                        .filter(it -> !ShippedModels.hasForm(it.form()))
-                        .findFirst());
+        Optional<TaskRow> ahead = opened.stream().findFirst().or(() -> open.stream()
+                .filter(it -> !ShippedModels.hasForm(it.form()))
+                .findFirst());
         return new Following(null, ahead.map(this::now).orElseGet(() -> say("inbox.completed")));
     }
 

@@ -37,7 +37,8 @@ class ProcessPerformanceIT extends ReleaseTestBase {
 
     @Test
     void aDirectorSeesExactMetricsOfOwnInitiativesOnly() {
-        int release = activate(asking("inclusiveGateway", "needsPermit", "needsPermit")).number();
+        int release = activate(asking("inclusiveGateway", "needsPermit", "needsPermit"))
+                .number();
         Stage late = answered(true, 20);
         Stage punctual = answered(false, 1);
         Stage overdue = creation.registered();
@@ -46,11 +47,14 @@ class ProcessPerformanceIT extends ReleaseTestBase {
 
         JsonNode own = read(late.director(), "").path("metrics");
         assertThat(step(own, ASK).path("cases").asInt()).isOne();
-        assertThat(Duration.ofSeconds(step(own, ASK).path("medianSeconds").asLong()).toDays()).isEqualTo(20);
+        assertThat(Duration.ofSeconds(step(own, ASK).path("medianSeconds").asLong())
+                        .toDays())
+                .isEqualTo(20);
         assertThat(step(own, ASK).path("onTimePercent").intValue()).isZero();
         assertThat(percents(own, EXTRA, "Split_UserTask_Extra1", DEFAULT)).containsExactly("100", "100", "0");
 
-        JsonNode all = read(creation.person("auditor", "AUDITOR"), "&release=" + release).path("metrics");
+        JsonNode all = read(creation.person("auditor", "AUDITOR"), "&release=" + release)
+                .path("metrics");
         assertThat(step(all, ASK).path("cases").asInt()).isEqualTo(2);
         assertThat(step(all, ASK).path("onTimePercent").asInt()).isEqualTo(33);
         assertThat(percents(all, EXTRA, DEFAULT)).containsExactly("50", "50");
@@ -65,13 +69,16 @@ class ProcessPerformanceIT extends ReleaseTestBase {
 
     @Test
     void anAdministratorSeesOnlyRoundedTotalsOfAtLeastFiveInitiatives() {
-        String release = "&release=" + activate(asking("exclusiveGateway", "needsPermit")).number();
+        String release = "&release="
+                + activate(asking("exclusiveGateway", "needsPermit")).number();
         UUID admin = creation.person("admin", "ADMINISTRATOR");
         Stage one = answered(true, 0);
         IntStream.range(0, 3).forEach(it -> answered(false, 0));
 
         JsonNode four = step(read(admin, release).path("metrics"), ASK);
-        assertThat(List.of("cases", "medianSeconds", "onTimePercent")).isNotEmpty().noneMatch(four::hasNonNull);
+        assertThat(List.of("cases", "medianSeconds", "onTimePercent"))
+                .isNotEmpty()
+                .noneMatch(four::hasNonNull);
         api(404, admin, "&initiative=" + one.initiative());
 
         IntStream.range(0, 2).forEach(it -> answered(false, 0));
@@ -81,16 +88,19 @@ class ProcessPerformanceIT extends ReleaseTestBase {
         assertThat(percents(six, EXTRA, DEFAULT)).containsExactly("null", "null");
 
         IntStream.range(0, 4).forEach(it -> answered(true, 0));
-        assertThat(percents(read(admin, release).path("metrics"), EXTRA, DEFAULT)).containsExactly("50", "50");
+        assertThat(percents(read(admin, release).path("metrics"), EXTRA, DEFAULT))
+                .containsExactly("50", "50");
         assertThat(page(admin, release))
                 .contains("Reservado")
-                .doesNotContain(creation.initiative(one).name(), one.initiative().toString());
+                .doesNotContain(
+                        creation.initiative(one).name(), one.initiative().toString());
     }
 
     @Test
     void aChoiceIsWithheldFromAdministratorsIfEverybodyChoseAlike() {
         assertThat(Disclosure.ANONYMOUS.showsChoice(List.of(new Count(40, 40)))).isFalse();
-        assertThat(Disclosure.ANONYMOUS.showsChoice(List.of(new Count(40, 40), new Count(9, 1)))).isFalse();
+        assertThat(Disclosure.ANONYMOUS.showsChoice(List.of(new Count(40, 40), new Count(9, 1))))
+                .isFalse();
     }
 
     @Test
@@ -103,10 +113,15 @@ class ProcessPerformanceIT extends ReleaseTestBase {
                 .step("UserTask_RecordCommitments", "legal-review", "camunda:candidateGroups=\"director\"")
                 .files());
         assertThat(outdated.existsIn(stage.initiative())).isTrue();
-        Answer.of(mvc, 200, post("/api/initiatives/" + stage.initiative() + "/migration")
-                .contentType("application/json")
-                .content(JsonMapper.shared().writeValueAsString(Map.of("release", after.id(), "grounds", "Nueva revisión", "skipped", "WAIVE")))
-                .with(as.person(stage.director())));
+        Answer.of(
+                mvc,
+                200,
+                post("/api/initiatives/" + stage.initiative() + "/migration")
+                        .contentType("application/json")
+                        .content(JsonMapper.shared()
+                                .writeValueAsString(
+                                        Map.of("release", after.id(), "grounds", "Nueva revisión", "skipped", "WAIVE")))
+                        .with(as.person(stage.director())));
         creation.work(stage);
 
         String both = "&release=" + after.number() + "&compare=" + before;
@@ -114,7 +129,10 @@ class ProcessPerformanceIT extends ReleaseTestBase {
 
         assertThat(step(report.path("comparison"), FIRST).path("cases").asInt()).isOne();
         assertThat(step(report.path("metrics"), FIRST).path("cases").asInt()).isZero();
-        assertThat(step(report.path("metrics"), "UserTask_AssessEnvironment").path("cases").asInt()).isOne();
+        assertThat(step(report.path("metrics"), "UserTask_AssessEnvironment")
+                        .path("cases")
+                        .asInt())
+                .isOne();
         assertThat(page(stage.director(), both)).contains("Revisión jurídica", "No existe en esta versión");
     }
 
@@ -151,7 +169,8 @@ class ProcessPerformanceIT extends ReleaseTestBase {
 
     private static List<String> percents(JsonNode metrics, String... flows) {
         return Stream.of(flows)
-                .map(it -> find(metrics.path("paths"), "flow", it).path("percent").toString())
+                .map(it ->
+                        find(metrics.path("paths"), "flow", it).path("percent").toString())
                 .toList();
     }
 

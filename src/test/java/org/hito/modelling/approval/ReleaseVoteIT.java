@@ -223,17 +223,23 @@ class ReleaseVoteIT extends ReleaseTestBase {
         release = draft(Map.of());
 
         assertThat(page(admin, release.path())).contains("changes nothing").doesNotContain("/submit");
-        assertThat(read(admin, release.path()).at("/warnings/0/message").asString()).contains("no cambia nada");
-        assertThat(send(200, admin, release.path() + "/submit", null).path("warnings").toString())
+        assertThat(read(admin, release.path()).at("/warnings/0/message").asString())
+                .contains("no cambia nada");
+        assertThat(send(200, admin, release.path() + "/submit", null)
+                        .path("warnings")
+                        .toString())
                 .contains("RELEASE_UNCHANGED");
         send(200, admin, release.path() + "/withdraw", GROUNDS);
     }
 
     @Test
     void theSummaryAndOutdatedEnglishAreListed() {
-        assertThat(read(admin, release.path() + "/changes").at("/summary/0/changes/0/element").asString())
+        assertThat(read(admin, release.path() + "/changes")
+                        .at("/summary/0/changes/0/element")
+                        .asString())
                 .isEqualTo("UserTask_DefineVision");
-        assertThat(read(admin, release.path()).path("warnings").toString()).contains("Acordar la visión", "Define the vision");
+        assertThat(read(admin, release.path()).path("warnings").toString())
+                .contains("Acordar la visión", "Define the vision");
         assertThat(page(admin, release.path() + "/edit/elements?file=" + PHASE)).contains("no English");
     }
 
@@ -243,12 +249,13 @@ class ReleaseVoteIT extends ReleaseTestBase {
         activate(Map.of(PHASE, shipped(PHASE).replace("Definir la visión", "Acordar la visión")));
         String loss = "Going back undoes the change to Step “Acordar la visión”";
 
-        assertThat(read(admin, standard.path()).at("/warnings/0/message").asString()).contains("Al volver", "Acordar la visión");
+        assertThat(read(admin, standard.path()).at("/warnings/0/message").asString())
+                .contains("Al volver", "Acordar la visión");
         assertThat(page(admin, standard.path())).contains(loss);
         assertThat(mvc.perform(post(standard.path() + "/activate")
                                 .header("Accept-Language", "en")
                                 .param(Confirmation.PARAMETER, "false")
-.with(as.visitor(admin)))
+                                .with(as.visitor(admin)))
                         .andReturn()
                         .getResponse()
                         .getContentAsString())

@@ -17,10 +17,12 @@ class ChangeSummaryTest {
     private static final String PHASE = "bpmn/creation/phase-strategy.bpmn";
     private static final String TABLE = "bpmn/creation/phase-readiness.dmn";
     private static final String FORM = "forms/council/verify-condition.form";
-    private static final String REVIEW = """
+    private static final String REVIEW =
+            """
             {name: 'Visar', nameEnglish: 'Endorse', instructions: 'Vise.', review: true, who: 'legal', limit: 7,
              condition: 'costo >='}""";
-    private static final String COSTS = """
+    private static final String COSTS =
+            """
             {name: 'Costos', nameEnglish: 'Costs', instructions: 'Estime.', who: 'director',
              questions: [{label: 'Costo', labelEnglish: 'Cost', type: 'NUMBER', required: true}]}""";
 
@@ -35,15 +37,18 @@ class ChangeSummaryTest {
                 .apply("remove", PHASE, "UserTask_IdentifyMarkets", "{}")
                 .apply("question", FORM, "grounds", "{label: '¿Qué falta?', labelEnglish: 'What is left?'}")
                 .apply("threshold", TABLE, "1-1", "{value: 5}")
-                .createRequest("{name: 'Viaje', starters: ['professional'], who: 'director', review: 'ALWAYS', vote: 'ABOVE', voteLimit: 9}");
+                .createRequest(
+                        "{name: 'Viaje', starters: ['professional'], who: 'director', review: 'ALWAYS', vote: 'ABOVE', voteLimit: 9}");
 
         assertThat(summary())
                 .hasSize(7)
-                .anySatisfy(it -> assertThat(it).contains("ADDED Step “Costos”", "After “Trazar el mapa", "Question “Costo”"))
+                .anySatisfy(it ->
+                        assertThat(it).contains("ADDED Step “Costos”", "After “Trazar el mapa", "Question “Costo”"))
                 .anySatisfy(it -> assertThat(it)
                         .contains("ADDED Step “Visar”", "if “Costo” is at least 7", "Devolver: “Definir la visión”"))
                 .anySatisfy(it -> assertThat(it).contains("REMOVED Step “Identificar los mercados”"))
-                .anySatisfy(it -> assertThat(it).contains("CHANGED Question “¿Qué falta?”", "In English: What is left?"))
+                .anySatisfy(
+                        it -> assertThat(it).contains("CHANGED Question “¿Qué falta?”", "In English: What is left?"))
                 .anySatisfy(it -> assertThat(it).contains("Threshold of 3 rules", "is at least 3 → is at least 5"))
                 .anySatisfy(it -> assertThat(it)
                         .contains("ADDED Process “Viaje”", "Who may start it", "if “Valor” is more than 9")
@@ -57,7 +62,9 @@ class ChangeSummaryTest {
         base = start;
 
         editor.apply("move", PHASE, "UserTask_Visar", "{after: 'UserTask_WriteNarrative'}");
-        assertThat(summary()).singleElement().asString()
+        assertThat(summary())
+                .singleElement()
+                .asString()
                 .contains("Step “Visar”", "After “Definir la visión” → After “Escribir la narrativa”");
 
         editor.reset(start).apply("move", PHASE, "UserTask_IdentifyMarkets", "{after: 'UserTask_WriteNarrative'}");
@@ -71,17 +78,26 @@ class ChangeSummaryTest {
     void anArrowThatSkipsAStepIsNotHiddenBehindANewStep() {
         editor.apply("step", PHASE, "UserTask_MapCluster", COSTS);
         String model = new String(editor.files().get(PHASE), UTF_8);
-        editor.files().put(PHASE, model.replace("targetRef=\"UserTask_DefineVision\"", "targetRef=\"UserTask_WriteNarrative\"").getBytes(UTF_8));
+        editor.files()
+                .put(
+                        PHASE,
+                        model.replace("targetRef=\"UserTask_DefineVision\"", "targetRef=\"UserTask_WriteNarrative\"")
+                                .getBytes(UTF_8));
 
         assertThat(summary()).hasSize(2).first().asString().contains("Continues with: “Escribir la narrativa”");
     }
 
     @Test
     void aRuleThatStillNamesItsOldNumberIsPointedOut() {
-        editor.apply("threshold", TABLE, "1-1", "{value: 5, rules: [{description: 'Al menos tres'}, {description: 'Menos de 5'}, {description: '3 o más'}]}");
+        editor.apply(
+                "threshold",
+                TABLE,
+                "1-1",
+                "{value: 5, rules: [{description: 'Al menos tres'}, {description: 'Menos de 5'}, {description: '3 o más'}]}");
 
-        assertThat(warnings(Map.of(), Map.of())).satisfiesExactly(
-                it -> assertThat(it).contains("Al menos tres"), it -> assertThat(it).contains("3 o más"));
+        assertThat(warnings(Map.of(), Map.of()))
+                .satisfiesExactly(it -> assertThat(it).contains("Al menos tres"), it -> assertThat(it)
+                        .contains("3 o más"));
     }
 
     @Test
@@ -89,22 +105,29 @@ class ChangeSummaryTest {
         editor.apply("question", FORM, "grounds", "{label: '¿Quién responde?'}");
         String key = "council.verify-condition.grounds";
 
-        assertThat(warnings(Map.of(key, "Old"), Map.of(key, "Old"))).singleElement().asString().contains("¿Quién responde?", "still");
-        assertThat(warnings(Map.of(key, "Old"), Map.of())).singleElement().asString().contains("no English");
+        assertThat(warnings(Map.of(key, "Old"), Map.of(key, "Old")))
+                .singleElement()
+                .asString()
+                .contains("¿Quién responde?", "still");
+        assertThat(warnings(Map.of(key, "Old"), Map.of()))
+                .singleElement()
+                .asString()
+                .contains("no English");
         assertThat(warnings(Map.of(key, "Old"), Map.of(key, "New"))).isEmpty();
     }
 
     private List<String> warnings(Map<String, String> before, Map<String, String> after) {
         return new OutdatedTexts(files(base), files(editor.files()), before::get, after::get)
-                .warnings(files(editor.files()).changesSince(files(base))).stream().map(ReleaseWarning::message).toList();
+                .warnings(files(editor.files()).changesSince(files(base))).stream()
+                        .map(ReleaseWarning::message)
+                        .toList();
     }
 
     private List<String> summary() {
         FileSet before = files(base);
         FileSet after = files(editor.files());
-        return new ChangeSummary(before, after, after.changesSince(before)).files().stream()
-                .flatMap(it -> FileSetTest.lines(it).stream())
-                .toList();
+        return new ChangeSummary(before, after, after.changesSince(before))
+                .files().stream().flatMap(it -> FileSetTest.lines(it).stream()).toList();
     }
 
     private static FileSet files(Map<String, byte[]> own) {

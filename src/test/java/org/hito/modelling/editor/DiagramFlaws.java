@@ -36,7 +36,8 @@ final class DiagramFlaws {
         }
         for (Element reference : model.all("flowNodeRef")) {
             Rectangle box = nodes.get(reference.getTextContent());
-            if (box != null && !canvas.bounds((Element) reference.getParentNode()).contains(box)) {
+            if (box != null
+                    && !canvas.bounds((Element) reference.getParentNode()).contains(box)) {
                 flaws.add(reference.getTextContent() + " is outside its lane");
             }
         }

@@ -169,7 +169,15 @@ class GuidedChangesIT extends ReleaseTestBase {
         guided(startForm, "", "new-question", "label=Clase", "type=LIST", "options=Feria\nCongreso");
         guided(request, "", "starters", "starters=director");
         guided(request, "Flow_ToVote", "limit", "value=7");
-        guided(request, "UserTask_Review", "step", "name=Visar", "instructions=Vise.", "who=secretary", "condition=ALWAYS", "review=true");
+        guided(
+                request,
+                "UserTask_Review",
+                "step",
+                "name=Visar",
+                "instructions=Vise.",
+                "who=secretary",
+                "condition=ALWAYS",
+                "review=true");
         guided(request, "UserTask_Visar", "reassign", "who=chair", "dueDays=2");
         guided(request, "UserTask_Visar", "move", "after=CallActivity_Vote");
         guided(request, "UserTask_Visar", "remove");

@@ -21,8 +21,9 @@ import tools.jackson.databind.node.ObjectNode;
 /** Makes guided changes to a draft in memory, in a community without groups or people. */
 public final class GuidedEditor {
 
-    private static final JsonMapper JSON =
-            JsonMapper.builder().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES).build();
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES)
+            .build();
 
     private final GuidedChanges changes;
     private final RequestTemplate requests;
@@ -65,7 +66,9 @@ public final class GuidedEditor {
     /** @param answers JSON, with optional quotes around names */
     public GuidedEditor apply(String change, String name, String element, String answers) {
         assertThat(elements(change, name)).contains(element);
-        own = changes.find(file(name), change).apply(file(name), element, (ObjectNode) JSON.readTree(answers)).own();
+        own = changes.find(file(name), change)
+                .apply(file(name), element, (ObjectNode) JSON.readTree(answers))
+                .own();
         return this;
     }
 
@@ -77,12 +80,17 @@ public final class GuidedEditor {
     }
 
     List<String> elements(String change, String name) {
-        return changes.find(file(name), change).items(file(name)).stream().map(GuidedChange.Item::element).toList();
+        return changes.find(file(name), change).items(file(name)).stream()
+                .map(GuidedChange.Item::element)
+                .toList();
     }
 
     List<String> options(String change, String name, String element, String field) {
-        FormSchema form = changes.find(file(name), change).prompt(file(name), element).schema();
-        return form.field(field).orElseThrow().options().stream().map(FormOption::value).toList();
+        FormSchema form =
+                changes.find(file(name), change).prompt(file(name), element).schema();
+        return form.field(field).orElseThrow().options().stream()
+                .map(FormOption::value)
+                .toList();
     }
 
     DraftFile file(String name) {

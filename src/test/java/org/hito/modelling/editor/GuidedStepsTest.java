@@ -20,7 +20,8 @@ class GuidedStepsTest {
 
     private static final String PHASE = "bpmn/creation/phase-strategy.bpmn";
     private static final String REVIEW = "UserTask_RevisionJuridica";
-    private static final String SPONSORSHIP = "{name: 'Patrocinio', nameEnglish: 'Sponsorship', starters: ['professional'], who: 'director', %s}";
+    private static final String SPONSORSHIP =
+            "{name: 'Patrocinio', nameEnglish: 'Sponsorship', starters: ['professional'], who: 'director', %s}";
     private static final String WITH_LIMITS = "review: 'ABOVE', reviewLimit: 1000, vote: 'ABOVE', voteLimit: 5000000";
 
     private final GuidedEditor editor = new GuidedEditor();
@@ -28,7 +29,8 @@ class GuidedStepsTest {
     static Stream<String> processes() {
         GuidedEditor editor = new GuidedEditor();
         return ShippedModels.files().keySet().stream()
-                .filter(it -> it.endsWith(".bpmn") && !editor.elements("step", it).isEmpty());
+                .filter(it ->
+                        it.endsWith(".bpmn") && !editor.elements("step", it).isEmpty());
     }
 
     @ParameterizedTest
@@ -36,10 +38,15 @@ class GuidedStepsTest {
     void aReviewFitsAfterEveryOfferedStepAndCanBeRemoved(String file) {
         for (String after : editor.elements("step", file)) {
             List<String> conditions = editor.reset(new TreeMap<>()).options("step", file, after, "condition");
-            editor.reset(new TreeMap<>()).apply("step", file, after, review("legal", conditions.get(conditions.size() - 1)));
+            editor.reset(new TreeMap<>())
+                    .apply("step", file, after, review("legal", conditions.get(conditions.size() - 1)));
             assertTidy(file, "a review after " + after);
             // The check takes a second, and it treats all questionnaires alike.
-            if (!editor.file(file).isFreeStep(editor.file(file).xml().where("userTask", "id", after).get(0))) {
+            if (!editor.file(file)
+                    .isFreeStep(editor.file(file)
+                            .xml()
+                            .where("userTask", "id", after)
+                            .get(0))) {
                 assertUsable(file, "a review after " + after);
             }
 
@@ -47,7 +54,8 @@ class GuidedStepsTest {
 
             assertTidy(file, "the removal after " + after);
             assertThat(editor.files().keySet()).noneMatch(it -> it.endsWith(".form"));
-            assertThat(flows(editor.file(file))).containsExactlyInAnyOrderElementsOf(flows(editor.file(file).shipped()));
+            assertThat(flows(editor.file(file)))
+                    .containsExactlyInAnyOrderElementsOf(flows(editor.file(file).shipped()));
         }
     }
 
@@ -61,7 +69,9 @@ class GuidedStepsTest {
         }
         assertUsable(file, "reassigning all");
         for (String task : editor.reset(new TreeMap<>()).elements("move", file)) {
-            String after = editor.reset(new TreeMap<>()).options("move", file, task, "after").get(0);
+            String after = editor.reset(new TreeMap<>())
+                    .options("move", file, task, "after")
+                    .get(0);
             editor.apply("move", file, task, "{after: '" + after + "'}");
             assertUsable(file, "moving " + task);
         }
@@ -74,14 +84,19 @@ class GuidedStepsTest {
     @Test
     void nothingIsOfferedThatTheMethodForbids() {
         assertThat(processes()).contains(PHASE).noneMatch(it -> it.contains("council"));
-        assertThat(editor.elements("remove", PHASE)).contains("UserTask_MapCluster").doesNotContain("UserTask_SubmitMilestone");
+        assertThat(editor.elements("remove", PHASE))
+                .contains("UserTask_MapCluster")
+                .doesNotContain("UserTask_SubmitMilestone");
         String year = "bpmn/operation/operating-year.bpmn";
         assertThat(editor.elements("step", year))
-                .map(it -> editor.file(year).formOf(new ProcessGraph(editor.file(year).xml(), Map.of()).node(it)).id())
+                .map(it -> editor.file(year)
+                        .formOf(new ProcessGraph(editor.file(year).xml(), Map.of()).node(it))
+                        .id())
                 .isNotEmpty()
                 .doesNotContain("report-year", "close-in-order");
         assertThat(editor.elements("reassign", year)).isEmpty();
-        assertThat(editor.elements("new-question", "forms/council/verify-condition.form")).isEmpty();
+        assertThat(editor.elements("new-question", "forms/council/verify-condition.form"))
+                .isEmpty();
     }
 
     @Test
@@ -94,7 +109,9 @@ class GuidedStepsTest {
 
         assertUsable(PHASE, "the move");
         assertThat(flows(editor.file(PHASE)))
-                .contains("UserTask_DefineVision > " + REVIEW, "Gateway_DecisionOnRevisionJuridica > UserTask_DefineVision")
+                .contains(
+                        "UserTask_DefineVision > " + REVIEW,
+                        "Gateway_DecisionOnRevisionJuridica > UserTask_DefineVision")
                 .doesNotContain("Gateway_DecisionOnRevisionJuridica > UserTask_MapCluster");
     }
 
@@ -111,12 +128,15 @@ class GuidedStepsTest {
 
     @Test
     void aStepWhoseAnswerIsReadStaysAndItsReaderStaysBehindIt() {
-        String costs = "{name: 'Costos', instructions: 'x', who: 'director', questions: [{label: 'Costo', type: 'NUMBER', required: true}]}";
+        String costs =
+                "{name: 'Costos', instructions: 'x', who: 'director', questions: [{label: 'Costo', type: 'NUMBER', required: true}]}";
         editor.apply("step", PHASE, "UserTask_MapCluster", costs)
                 .apply("step", PHASE, "UserTask_DefineVision", review("legal", "costo >="));
 
         assertThat(editor.elements("remove", PHASE)).contains(REVIEW).doesNotContain("UserTask_Costos");
-        assertThat(editor.options("move", PHASE, REVIEW, "after")).contains("UserTask_Costos").doesNotContain("UserTask_MapCluster");
+        assertThat(editor.options("move", PHASE, REVIEW, "after"))
+                .contains("UserTask_Costos")
+                .doesNotContain("UserTask_MapCluster");
 
         editor.apply("move", PHASE, REVIEW, "{after: 'UserTask_Costos'}");
 
@@ -178,8 +198,16 @@ class GuidedStepsTest {
     @Test
     void aListOfOptionsIsAddedExtendedAndOfferedAsACondition() {
         String form = "forms/creation/map-cluster.form";
-        editor.apply("new-question", form, "", "{label: 'Riesgo', type: 'LIST', required: true, options: 'Bajo\\n\\nAlto\\nAlto!', optionsEnglish: 'Low'}")
-                .apply("question", form, "riesgo", "{label: 'Riesgo', options: [{label: 'a'}, {label: 'b'}, {label: 'c'}], newOptions: 'Crítico'}");
+        editor.apply(
+                        "new-question",
+                        form,
+                        "",
+                        "{label: 'Riesgo', type: 'LIST', required: true, options: 'Bajo\\n\\nAlto\\nAlto!', optionsEnglish: 'Low'}")
+                .apply(
+                        "question",
+                        form,
+                        "riesgo",
+                        "{label: 'Riesgo', options: [{label: 'a'}, {label: 'b'}, {label: 'c'}], newOptions: 'Crítico'}");
 
         assertUsable(PHASE, "the question");
         assertThat(editor.options("step", PHASE, "UserTask_MapCluster", "condition"))
@@ -189,7 +217,8 @@ class GuidedStepsTest {
     private static String review(String who, String condition) {
         return """
                 {name: 'Revisión jurídica', nameEnglish: 'Legal review', instructions: 'Revise.', review: true,
-                 who: '%s', condition: "%s", limit: 7}""".formatted(who, condition);
+                 who: '%s', condition: "%s", limit: 7}"""
+                .formatted(who, condition);
     }
 
     private void assertUsable(String file, String change) {
@@ -200,7 +229,9 @@ class GuidedStepsTest {
     }
 
     private void assertTidy(String file, String change) {
-        assertThat(DiagramFlaws.of(editor.file(file).xml())).as("%s after %s", file, change).isEmpty();
+        assertThat(DiagramFlaws.of(editor.file(file).xml()))
+                .as("%s after %s", file, change)
+                .isEmpty();
     }
 
     private static List<String> flows(DraftFile process) {

@@ -394,7 +394,9 @@ class MigrationIT extends MigrationTestBase {
 
         assertThat(migrate(stage, "CATCH_UP")).containsExactly("DRAFT_KEPT Activity_second");
         assertThat(creation.waiting(stage)).containsExactly("second");
-        assertThat(read(stage.director(), "/tasks/" + creation.open(stage).get(0).id()))
+        assertThat(read(
+                        stage.director(),
+                        "/tasks/" + creation.open(stage).get(0).id()))
                 .contains("A medias");
         activate(withReview().files());
         assertThat(migrate(stage, "CATCH_UP")).containsExactly("DRAFT_KEPT Task_review");
@@ -501,7 +503,8 @@ class MigrationIT extends MigrationTestBase {
                         .done())));
         activateUnchecked(files);
         Stage stage = at("formulate-hypothesis");
-        Map<String, Object> variables = Map.of("initiativeId", stage.initiative().toString());
+        Map<String, Object> variables =
+                Map.of("initiativeId", stage.initiative().toString());
         ProcessInstance request = creation.as(
                 stage.director(),
                 () -> creation.inTransaction(() -> runtime.startProcessInstanceByKey("trip", "trip", variables)));
@@ -583,7 +586,8 @@ class MigrationIT extends MigrationTestBase {
                         "\"components\": [",
                         """
                 "components": [{"id": "Field_0", "type": "%s", "key": "%s", "label": "Requiere permiso"},
-                """.formatted(type, key)));
+                """
+                                .formatted(type, key)));
         return files;
     }
 

@@ -68,7 +68,9 @@ final class Rewiring {
     /** The step that follows this one is only done in its place, when a timer interrupts it. */
     Rewiring escalateToNext(String id) {
         FlowNode next = node(id).getSucceedingNodes().singleResult();
-        redirect(node(id).getOutgoing().iterator().next(), next.getSucceedingNodes().singleResult());
+        redirect(
+                node(id).getOutgoing().iterator().next(),
+                next.getSucceedingNodes().singleResult());
         TimeDuration duration = model.newInstance(TimeDuration.class);
         duration.setTextContent("P400D");
         TimerEventDefinition timer = model.newInstance(TimerEventDefinition.class);

@@ -244,7 +244,8 @@ class ListImportTest {
 
         annul(confirm(200, read, Map.of()));
 
-        assertThat(scene.get(scene.path() + "/enrolments").findValuesAsString("status")).contains("LEFT");
+        assertThat(scene.get(scene.path() + "/enrolments").findValuesAsString("status"))
+                .contains("LEFT");
     }
 
     @Test

@@ -63,7 +63,8 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
         Stage stage = started();
 
         assertThat(creation.waiting(stage)).containsExactly(NEXT);
-        assertThat(models.following(models.latestId("phase-mobilisation").orElseThrow(), FIRST, Locale.forLanguageTag("es")))
+        assertThat(models.following(
+                        models.latestId("phase-mobilisation").orElseThrow(), FIRST, Locale.forLanguageTag("es")))
                 .singleElement()
                 .asString()
                 .contains("Valorar el entorno");
@@ -139,7 +140,8 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
     @Test
     void the_director_answers_once_for_a_group_without_members() {
         UserTask review = phase.memberStep("each");
-        review.setCamundaCandidateGroups("nobody-" + UUID.randomUUID().toString().substring(0, 8));
+        review.setCamundaCandidateGroups(
+                "nobody-" + UUID.randomUUID().toString().substring(0, 8));
         phase.insert(phase.after(FIRST), review);
         activate(phase.texts());
         Stage stage = started();
@@ -157,7 +159,8 @@ class OrdinaryBpmnIT extends ReleaseTestBase {
 
     private Stage inSecondPhase(String scope) {
         Stage stage = started();
-        ObjectNode registration = registrations.of(stage.initiative()).orElseThrow().data();
+        ObjectNode registration =
+                registrations.of(stage.initiative()).orElseThrow().data();
         registrations.correct(stage.initiative(), registration.put("scope", scope), stage.director(), clock.instant());
         creation.work(stage, it -> it.put("earlyRisk", "HIGH"));
         creation.workUntilNothingWaits(stage);

@@ -117,8 +117,7 @@ class OrdinaryBpmnTest {
         Redrawing called = Redrawing.blank("creation/due-diligence");
         called.askIf(called.insert(called.after("Start"), called.step("inner")), "outerTicked", "more");
         CallActivity call = phase.call("due-diligence");
-        phase.askIf(
-                phase.insert(phase.insert(phase.after(STEP), phase.step("outer")), call), "innerTicked", "extra");
+        phase.askIf(phase.insert(phase.insert(phase.after(STEP), phase.step("outer")), call), "innerTicked", "extra");
         phase.include(called);
         assertThat(faults(phase)).isEmpty();
 
@@ -207,7 +206,8 @@ class OrdinaryBpmnTest {
         phase.files()
                 .put(
                         "forms/creation/comparison.form",
-                        standard.replace("\"benchmark-experiences\"", "\"comparison\"").getBytes(UTF_8));
+                        standard.replace("\"benchmark-experiences\"", "\"comparison\"")
+                                .getBytes(UTF_8));
         assertThat(phase.faults()).isEmpty();
 
         moved.setCamundaFormRef("benchmark-experiences");

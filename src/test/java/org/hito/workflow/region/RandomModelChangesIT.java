@@ -121,7 +121,8 @@ class RandomModelChangesIT extends ReleaseTestBase {
         Random random = new Random(new SplittableRandom(seed).split().nextLong());
         List<UUID> choice = new ArrayList<>(List.of(releases.active().id()));
         for (int release = 1; release <= RELEASES; release++) {
-            choice.add(activateUnchecked(randomRelease(release, ATTEMPTS, random)).id());
+            choice.add(
+                    activateUnchecked(randomRelease(release, ATTEMPTS, random)).id());
         }
 
         new Life(seed, random, choice).play();
@@ -297,9 +298,8 @@ class RandomModelChangesIT extends ReleaseTestBase {
         }
 
         private void assertConsequences(OpenTask task, Answer answer, List<OpenTask> opened) {
-            changes.stream()
-                    .filter(it -> it.question.equals(task.form()))
-                    .forEach(change -> change.consequences().forEach((form, condition) -> assertThat(opened)
+            changes.stream().filter(it -> it.question.equals(task.form())).forEach(change -> change.consequences()
+                    .forEach((form, condition) -> assertThat(opened)
                             .as("%s after %s", form, answer)
                             .filteredOn(it -> it.form().equals(form))
                             .hasSize(condition.test(answer) && !isWaived(task, change, form) ? 1 : 0)));
@@ -332,7 +332,8 @@ class RandomModelChangesIT extends ReleaseTestBase {
                     .path("changes")
                     .valueStream()
                     .filter(it -> !it.path("kind").asString().equals("PROCESS_MIGRATED"))
-                    .map(it -> it.path("kind").asString() + " " + it.path("element").asString())
+                    .map(it -> it.path("kind").asString() + " "
+                            + it.path("element").asString())
                     .toList();
             log.add(skipped + effects);
             if (rehearsal.path("possible").asBoolean()) {
@@ -365,16 +366,16 @@ class RandomModelChangesIT extends ReleaseTestBase {
             return options.get(random.nextInt(options.size()));
         }
 
-    private UUID propose() {
-        return creation.as(stage.director(), () -> {
-            var form = creation.inTransaction(() -> commands.form(ProposeProjectStart.class, stage.initiative()));
-            return commands.submit(
-                            ProposeProjectStart.class,
-                            stage.initiative(),
-                            stage.client().answer(form.schema(), form.initial()))
-                    .id();
-        });
-    }
+        private UUID propose() {
+            return creation.as(stage.director(), () -> {
+                var form = creation.inTransaction(() -> commands.form(ProposeProjectStart.class, stage.initiative()));
+                return commands.submit(
+                                ProposeProjectStart.class,
+                                stage.initiative(),
+                                stage.client().answer(form.schema(), form.initial()))
+                        .id();
+            });
+        }
     }
 
     private List<String> idsUnder(String root, String query) {

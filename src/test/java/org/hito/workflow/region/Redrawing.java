@@ -75,8 +75,7 @@ final class Redrawing {
 
     private Redrawing(String path, String original) {
         file = "bpmn/" + path + ".bpmn";
-        String xml = original
-                .replaceAll("(?s)<(bpmndi:BPMNDiagram|bpmn:laneSet)\\b.*?</\\1>", "");
+        String xml = original.replaceAll("(?s)<(bpmndi:BPMNDiagram|bpmn:laneSet)\\b.*?</\\1>", "");
         model = Bpmn.readModelFromStream(new ByteArrayInputStream(xml.getBytes(UTF_8)));
         process = model.getModelElementsByType(Process.class).iterator().next();
     }

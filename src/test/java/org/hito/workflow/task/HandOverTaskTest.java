@@ -44,12 +44,18 @@ class HandOverTaskTest extends ReleaseTestBase {
         assertThat(page(stage.director(), task + "/hand-over")).contains("value=\"" + username(professional));
         Answer.of(mvc, 422, post(task + "/hand-over").with(as.visitor(stage.director())));
 
-        Answer.of(mvc, 302, post(task + "/hand-over").param("person", username(professional)).with(as.visitor(stage.director())));
+        Answer.of(
+                mvc,
+                302,
+                post(task + "/hand-over")
+                        .param("person", username(professional))
+                        .with(as.visitor(stage.director())));
 
         assertThat(creation.waiting(stage)).isEmpty();
         assertThat(page(professional, "/inbox")).contains("le pasó la tarea «Formular la hipótesis»");
         assertThat(page(stage.director(), "/initiatives/" + stage.initiative() + "/history"))
-                .contains("pasó la tarea «Formular la hipótesis» a " + people.find(professional).orElseThrow().displayName());
+                .contains("pasó la tarea «Formular la hipótesis» a "
+                        + people.find(professional).orElseThrow().displayName());
         handOver(409, stage.director(), username(professional));
         assertThat(handOver(200, professional, username(stage.director()))).contains(username(stage.director()));
         creation.workOn(stage, "formulate-hypothesis");
@@ -62,7 +68,8 @@ class HandOverTaskTest extends ReleaseTestBase {
         UUID stranger = creation.registered().director();
 
         assertThat(colleagues(stage.director(), task)).containsExactly(username(professional));
-        for (String person : List.of(username(secretary), username(stranger), username(stage.director()), "nobody", "")) {
+        for (String person :
+                List.of(username(secretary), username(stranger), username(stage.director()), "nobody", "")) {
             handOver(422, stage.director(), person);
         }
         handOver(404, stranger, username(professional));
@@ -74,7 +81,10 @@ class HandOverTaskTest extends ReleaseTestBase {
     void aVoteIsNeverHandedOver() {
         creation.workUntilNothingWaits(stage);
         UUID chair = creation.chair(stage);
-        task = "/tasks/" + creation.open(new Stage(chair, stage.initiative(), stage.client())).get(0).id();
+        task = "/tasks/"
+                + creation.open(new Stage(chair, stage.initiative(), stage.client()))
+                        .get(0)
+                        .id();
 
         assertThat(colleagues(chair, task)).isEmpty();
         handOver(422, chair, username(professional));
@@ -83,30 +93,53 @@ class HandOverTaskTest extends ReleaseTestBase {
     @Test
     void theRequesterCannotGetTheReviewOfTheirRequest() throws IOException {
         Map<String, String> files = new HashMap<>();
-        for (String name : List.of("bpmn/requests/trip.bpmn", "forms/requests/ask-trip.form", "forms/requests/review-trip.form")) {
+        for (String name :
+                List.of("bpmn/requests/trip.bpmn", "forms/requests/ask-trip.form", "forms/requests/review-trip.form")) {
             String text = new ClassPathResource("demo/release/" + name).getContentAsString(StandardCharsets.UTF_8);
-            files.put(name, text.replace("candidateGroups=\"director\"", "candidateGroups=\"director,professional,secretary\""));
+            files.put(
+                    name,
+                    text.replace(
+                            "candidateGroups=\"director\"", "candidateGroups=\"director,professional,secretary\""));
         }
         activate(files);
-        Answer.of(mvc, 201, post("/api/requests")
-                .contentType("application/json")
-                .content(JsonMapper.shared().writeValueAsString(Map.of("type", "trip", "initiative", stage.initiative(), "data", Map.of("purpose", "Feria", "cost", 900_000))))
-                .with(as.person(professional)));
-        task = "/tasks/" + creation.open(stage).stream().filter(it -> it.form().equals("review-trip")).findFirst().orElseThrow().id();
+        Answer.of(
+                mvc,
+                201,
+                post("/api/requests")
+                        .contentType("application/json")
+                        .content(JsonMapper.shared()
+                                .writeValueAsString(Map.of(
+                                        "type",
+                                        "trip",
+                                        "initiative",
+                                        stage.initiative(),
+                                        "data",
+                                        Map.of("purpose", "Feria", "cost", 900_000))))
+                        .with(as.person(professional)));
+        task = "/tasks/"
+                + creation.open(stage).stream()
+                        .filter(it -> it.form().equals("review-trip"))
+                        .findFirst()
+                        .orElseThrow()
+                        .id();
 
         assertThat(colleagues(stage.director(), task)).containsExactly(username(creation.member(stage, "SECRETARY")));
         handOver(422, stage.director(), username(professional));
     }
 
     private List<String> colleagues(UUID person, String path) {
-        return JsonPath.read(Answer.of(mvc, 200, get("/api" + path + "/colleagues").with(as.person(person))), "$.items[*].username");
+        return JsonPath.read(
+                Answer.of(mvc, 200, get("/api" + path + "/colleagues").with(as.person(person))), "$.items[*].username");
     }
 
     private String handOver(int status, UUID person, String to) {
-        return Answer.of(mvc, status, post("/api" + task + "/hand-over")
-                .contentType("application/json")
-                .content("{\"person\": \"" + to + "\"}")
-                .with(as.person(person)));
+        return Answer.of(
+                mvc,
+                status,
+                post("/api" + task + "/hand-over")
+                        .contentType("application/json")
+                        .content("{\"person\": \"" + to + "\"}")
+                        .with(as.person(person)));
     }
 
     private String username(UUID person) {

@@ -48,7 +48,9 @@ class ReviewsIT extends ReleaseTestBase {
     void aReopenedTaskShowsTheReviewThatSentItBack() {
         activateUnchecked(ChangedPhase.asking(ChangedPhase.CHECKBOX, ChangedPhase.NOTES)
                 .branch("exclusiveGateway", "needsPermit")
-                .replace("sourceRef='UserTask_Extra0' targetRef='Join'", "sourceRef='UserTask_Extra0' targetRef='" + FIRST + "'")
+                .replace(
+                        "sourceRef='UserTask_Extra0' targetRef='Join'",
+                        "sourceRef='UserTask_Extra0' targetRef='" + FIRST + "'")
                 .files());
         Stage stage = creation.registered();
         work(stage);
@@ -117,11 +119,13 @@ class ReviewsIT extends ReleaseTestBase {
     @Test
     void aStepThatATimerEndsIsNotAssessed() {
         activateUnchecked(new ChangedProcess("creation/phase-mobilisation")
-                .replace("<bpmn:userTask id=\"" + FIRST, timeout("AssessEnvironment", "IdentifyActors")
-                        + timeout("IdentifyActors", "ConveneActors")
-                        + timeout("RecordCommitments", "SubmitMilestone")
-                                .replace("UserTask_SubmitMilestone", "ServiceTask_CheckMobilisation")
-                        + "<bpmn:userTask id=\"" + FIRST)
+                .replace(
+                        "<bpmn:userTask id=\"" + FIRST,
+                        timeout("AssessEnvironment", "IdentifyActors")
+                                + timeout("IdentifyActors", "ConveneActors")
+                                + timeout("RecordCommitments", "SubmitMilestone")
+                                        .replace("UserTask_SubmitMilestone", "ServiceTask_CheckMobilisation")
+                                + "<bpmn:userTask id=\"" + FIRST)
                 .files());
         Stage stage = creation.registered();
         work(stage);
@@ -146,7 +150,8 @@ class ReviewsIT extends ReleaseTestBase {
 
     @Test
     void theMilestoneSaysWhichTaskItsVoteWaitsFor() {
-        String side = """
+        String side =
+                """
                 <bpmn:userTask id="Side" name="Explicar la demora" camunda:formRef="review"
                     camunda:formRefBinding="deployment" camunda:candidateGroups="professional"/>
                 <bpmn:sequenceFlow id="ToSide" sourceRef="Timer" targetRef="Side"/>
@@ -215,7 +220,8 @@ class ReviewsIT extends ReleaseTestBase {
         creation.council(stage, Vote.APPROVE);
         creation.workUntil(stage, "review-operating-year");
         String file = creation.upload(stage);
-        creation.work(stage, data -> data.put("opinion", "Del año").putArray("files").add(file));
+        creation.work(
+                stage, data -> data.put("opinion", "Del año").putArray("files").add(file));
         UUID chair = creation.chair(stage);
         Answer.of(mvc, 404, get("/api/documents/" + file).with(as.person(chair)));
         String year = home + "/years/"
@@ -270,7 +276,8 @@ class ReviewsIT extends ReleaseTestBase {
                 .readTree(Answer.of(
                         mvc,
                         201,
-                        post("/api/initiatives/" + stage.initiative() + "/projects").with(as.person(stage.director())),
+                        post("/api/initiatives/" + stage.initiative() + "/projects")
+                                .with(as.person(stage.director())),
                         "{\"data\":" + answers + "}"))
                 .path("id")
                 .asString();

@@ -49,7 +49,13 @@ class PerformancePages {
     private final TookWords took;
     private final MessageSource messages;
 
-    PerformancePages(ProcessPerformance performance, PerformanceScope scopes, TimesOfSteps times, Initiatives initiatives, TookWords took, MessageSource messages) {
+    PerformancePages(
+            ProcessPerformance performance,
+            PerformanceScope scopes,
+            TimesOfSteps times,
+            Initiatives initiatives,
+            TookWords took,
+            MessageSource messages) {
         this.performance = performance;
         this.scopes = scopes;
         this.times = times;
@@ -73,7 +79,9 @@ class PerformancePages {
         page.addAttribute("chosen", initiative);
         page.addAttribute("choices", choices(initiative));
         page.addAttribute("minimum", Disclosure.MINIMUM);
-        page.addAttribute("diagrams", shown.stream().map(it -> new AnnotatedDiagram(it, notes(it))).toList());
+        page.addAttribute(
+                "diagrams",
+                shown.stream().map(it -> new AnnotatedDiagram(it, notes(it))).toList());
         page.addAttribute("stepRows", rows(shown, ReleaseMetrics::steps, StepMetrics::element));
         page.addAttribute("pathRows", rows(shown, ReleaseMetrics::paths, PathMetrics::flow));
         return "portfolio/performance";

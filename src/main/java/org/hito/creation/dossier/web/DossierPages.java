@@ -29,7 +29,12 @@ class DossierPages {
     private final DossierDownload download;
     private final VoteWait voteWait;
 
-    DossierPages(VisibleDossiers dossiers, FirmsOutside outside, InitiativeFrames frames, DossierDownload download, VoteWait voteWait) {
+    DossierPages(
+            VisibleDossiers dossiers,
+            FirmsOutside outside,
+            InitiativeFrames frames,
+            DossierDownload download,
+            VoteWait voteWait) {
         this.dossiers = dossiers;
         this.outside = outside;
         this.frames = frames;

@@ -25,7 +25,8 @@ class AnswerRemarksHandler implements FormHandler<AnswerRemarksForm> {
     private final JsonMapper json;
     private final RepeatableSteps repeatable;
 
-    AnswerRemarksHandler(AnswerRemarks answerRemarks, ReturnedPhase returned, JsonMapper json, RepeatableSteps repeatable) {
+    AnswerRemarksHandler(
+            AnswerRemarks answerRemarks, ReturnedPhase returned, JsonMapper json, RepeatableSteps repeatable) {
         this.answerRemarks = answerRemarks;
         this.returned = returned;
         this.json = json;
@@ -41,7 +42,8 @@ class AnswerRemarksHandler implements FormHandler<AnswerRemarksForm> {
                 .put("number", it.number())
                 .put("from", it.institution())
                 .put("remark", it.remark()));
-        return new FormPrefill(data, Map.of("reopenSteps", repeatable.among(returned.steps(task.initiativeId(), phase), task)));
+        return new FormPrefill(
+                data, Map.of("reopenSteps", repeatable.among(returned.steps(task.initiativeId(), phase), task)));
     }
 
     @Override

@@ -29,7 +29,13 @@ class PhaseAside implements TaskAside {
     private final MessageSource messages;
     private final VoteWait voteWait;
 
-    PhaseAside(Initiatives initiatives, Remarks remarks, Dossiers dossiers, FormTitles titles, MessageSource messages, VoteWait voteWait) {
+    PhaseAside(
+            Initiatives initiatives,
+            Remarks remarks,
+            Dossiers dossiers,
+            FormTitles titles,
+            MessageSource messages,
+            VoteWait voteWait) {
         this.initiatives = initiatives;
         this.remarks = remarks;
         this.dossiers = dossiers;

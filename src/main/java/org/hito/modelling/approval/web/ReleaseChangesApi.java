@@ -20,7 +20,8 @@ class ReleaseChangesApi {
      * @param summary the changes as a person made them
      * @param files every difference
      */
-    record ReleaseChangesResponse(UUID id, String hash, List<FileChanges> summary, List<FileChanges> files, List<TableImpact> pastResults) {}
+    record ReleaseChangesResponse(
+            UUID id, String hash, List<FileChanges> summary, List<FileChanges> files, List<TableImpact> pastResults) {}
 
     private final ReleaseVotes votes;
     private final ReleaseComparison comparison;
@@ -38,6 +39,7 @@ class ReleaseChangesApi {
     ReleaseChangesResponse changes(@PathVariable String id) {
         ModelRelease release = votes.readable(id);
         List<FileChanges> files = comparison.changes(release);
-        return new ReleaseChangesResponse(release.id(), release.hash(), comparison.summary(release), files, replay.impacts(release, files));
+        return new ReleaseChangesResponse(
+                release.id(), release.hash(), comparison.summary(release), files, replay.impacts(release, files));
     }
 }

@@ -32,7 +32,8 @@ class ReleaseChangesPages {
     public record FileSection(String anchor, FileChanges file, List<Mark> marks, @Nullable TableImpact impact) {
 
         public boolean hasDiagram() {
-            return file.file().endsWith(".bpmn") && (file.status() == FileChanges.Status.ADDED || file.status() == FileChanges.Status.CHANGED);
+            return file.file().endsWith(".bpmn")
+                    && (file.status() == FileChanges.Status.ADDED || file.status() == FileChanges.Status.CHANGED);
         }
     }
 
@@ -91,7 +92,9 @@ class ReleaseChangesPages {
         List<Mark> marks = new ArrayList<>();
         for (int i = 0; i < file.changes().size(); i++) {
             FileChanges.Change change = file.changes().get(i);
-            if (file.file().endsWith(".bpmn") && change.status() != FileChanges.Status.REMOVED && !change.element().isEmpty()) {
+            if (file.file().endsWith(".bpmn")
+                    && change.status() != FileChanges.Status.REMOVED
+                    && !change.element().isEmpty()) {
                 marks.add(new Mark(
                         change.element(),
                         phrases.say("model-changes.status." + change.status(), Map.of()),

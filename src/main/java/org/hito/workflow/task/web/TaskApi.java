@@ -68,7 +68,8 @@ class TaskApi {
             TaskForms forms,
             FormCommands commands,
             FormSubmission submission,
-            TaskContext context, HandOverTask handOver) {
+            TaskContext context,
+            HandOverTask handOver) {
         this.tasks = tasks;
         this.handle = handle;
         this.complete = complete;
