@@ -11,7 +11,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.hito.form.FormField;
 import org.hito.form.FormSchema;
+import org.hito.form.FormSchemaRefused;
+import org.hito.platform.NotFound;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.SearchWords;
+import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.FormTextSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.io.Resource;
@@ -28,15 +32,31 @@ public class FormWords {
     private record Words(Map<String, String> titles, Map<String, String> choices) {}
 
     private final FormTextSource texts;
+    private final DeployedForms deployed;
     private final Map<Locale, Words> words = new ConcurrentHashMap<>();
 
-    FormWords(FormTextSource texts) {
+    FormWords(FormTextSource texts, DeployedForms deployed) {
         this.texts = texts;
+        this.deployed = deployed;
     }
 
     Optional<String> title(String form) {
         return Optional.ofNullable(words().titles.get(form));
     }
+
+    /** The title of a chamber's own form in its latest version, or else the id. Unlike {@link #title}, it queries. */
+    String ownTitle(String id) {
+        try {
+            DeployedForms.DeployedForm form = ReadOnce.read(new OwnForm(id), () -> deployed.latest(id));
+            return form.schema()
+                    .localised(texts.of(form, LocaleContextHolder.getLocale()))
+                    .title();
+        } catch (NotFound | FormSchemaRefused unavailable) {
+            return id;
+        }
+    }
+
+    private record OwnForm(String id) {}
 
     /** Ids of those whose title has this word, in small letters and without accents. */
     public List<String> called(String word) {

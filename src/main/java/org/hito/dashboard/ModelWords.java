@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.engine.Models;
+import org.hito.workflow.engine.ShippedModels;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -32,7 +33,11 @@ class ModelWords {
     Map<String, @Nullable Object> in(Map<String, @Nullable Object> data, @Nullable String reference) {
         Map<String, @Nullable Object> said = new HashMap<>(data);
         if (data.get("element") instanceof String element) {
-            said.put("element", step(data.get("process"), element));
+            String step = step(data.get("process"), element);
+            said.put("element", step);
+            if (step != null && data.get("definition") instanceof String id && !ShippedModels.hasForm(id)) {
+                said.put("definition", step);
+            }
         }
         Matcher table = VERSION.matcher(String.valueOf(reference));
         if (data.get("rules") instanceof List<?> rules && table.matches()) {

@@ -63,8 +63,9 @@ public class ValueWords {
     public String ofReference(String reference) {
         String key = reference.replaceFirst(":\\d+$", "");
         String table = refusals.text("DecisionTable." + key);
-        return forms.title(key)
+        String name = forms.title(key)
                 .orElseGet(() -> table.isEmpty() ? models.name(key, LocaleContextHolder.getLocale()) : table);
+        return name.equals(key) ? forms.ownTitle(key) : name;
     }
 
     /** What somebody chose in a form that brought its choices along, as a constant; anything else is in words already. */
@@ -105,7 +106,7 @@ public class ValueWords {
             return labels.of(kept).words();
         }
         if (FORMS.contains(key)) {
-            return forms.title(kept).orElse(kept);
+            return forms.title(kept).orElseGet(() -> key.equals("form") ? forms.ownTitle(kept) : kept);
         }
         if (key.equals("process")) {
             return models.name(kept, LocaleContextHolder.getLocale());

@@ -63,6 +63,7 @@ public class ComparedColumnsTest {
             finance_statement_file | statement format content
             inbox_group | key name members deleted
             inbox_waiver | element step grounds at
+            request_paper | item content at
             engine_migration | process source version at
             council_agreed_task | minutes body point ordinal text person name asked due agreed_at status told settled_by settled_at
             council_ballot | withdrawn_at chosen

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.hito.audit.Difference;
+import org.hito.audit.RecordCheck;
 import org.hito.council.round.Round;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
@@ -37,6 +39,9 @@ class RequestsTest extends ReleaseTestBase {
 
     @Autowired
     JdbcClient jdbc;
+
+    @Autowired
+    RecordCheck check;
 
     private Stage stage;
     private UUID professional;
@@ -118,6 +123,25 @@ class RequestsTest extends ReleaseTestBase {
         Answer.bytes(mvc, 200, get("/api/rounds/" + round.id() + "/proof.zip").with(as.person(chair)));
         send(409, professional, "/api" + path + "/cancel", Map.of("grounds", "Ya no"));
         send(409, chair, "/api/rounds/" + round.id() + "/reopen", Map.of("grounds", "Otra vez"));
+    }
+
+    @Test
+    void aChangedOutcomeAndASlippedInDocumentAreFound() {
+        UUID id = UUID.fromString(start(201, professional, LARGE).path("id").asString());
+        review(stage.director(), "APPROVE");
+        creation.council(stage, Vote.REJECT);
+        assertThat(differences()).isEmpty();
+
+        jdbc.sql("UPDATE request SET outcome = 'Aprobado' WHERE id = ?").param(id).update();
+        jdbc.sql(
+                        """
+                        INSERT INTO request_paper (request, number, item, content, at)
+                        SELECT request, 2, gen_random_uuid(), content, at FROM request_paper WHERE request = ?
+                        """)
+                .param(id)
+                .update();
+
+        assertThat(differences()).contains("request", "request-paper");
     }
 
     @ParameterizedTest
@@ -293,6 +317,13 @@ class RequestsTest extends ReleaseTestBase {
             }
         }
         return files;
+    }
+
+    private List<String> differences() {
+        return check.findAll().stream()
+                .filter(it -> it.stream().equals("initiative:" + stage.initiative()))
+                .map(Difference::kind)
+                .toList();
     }
 
     private UUID join(String role) {

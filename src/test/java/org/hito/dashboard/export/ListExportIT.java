@@ -65,6 +65,7 @@ class ListExportIT {
                 "/initiatives/{initiative}/deals",
                 "/initiatives/{initiative}/networks",
                 "/initiatives/{initiative}/needs",
+                "/initiatives/{initiative}/requests",
                 "/initiatives/{initiative}/services",
                 "/initiatives/{initiative}/communications",
                 "/initiatives/{initiative}/representation",
