@@ -2,6 +2,7 @@ package org.hito.modelling.release;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -11,6 +12,7 @@ import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.platform.BadInput;
 import org.hito.platform.TooLarge;
+import org.hito.workflow.region.EnglishOfRegion;
 import org.springframework.stereotype.Component;
 import org.springframework.web.multipart.MultipartFile;
 
@@ -35,15 +37,22 @@ public class ReleaseUploads {
         UUID active = releases.active().id();
         UploadedFiles upload = read(sent, active, module);
         SortedMap<String, byte[]> files = upload.hasArchive() ? new TreeMap<>() : releases.ownFiles(active);
-        files.putAll(upload.files());
+        files.putAll(withEnglish(files, upload));
         return releases.draft(description, active, files);
     }
 
     public ModelRelease addTo(ModelRelease draft, int revision, List<MultipartFile> sent, String module)
             throws IOException {
         releases.mayEdit(draft).require();
-        return releases.save(
-                draft.id(), revision, read(sent, draft.id(), module).files(), Set.of());
+        UploadedFiles upload = read(sent, draft.id(), module);
+        return releases.save(draft.id(), revision, withEnglish(releases.ownFiles(draft.id()), upload), Set.of());
+    }
+
+    /** The English texts of steps and questions that the upload removes go with them. */
+    private static Map<String, byte[]> withEnglish(Map<String, byte[]> own, UploadedFiles upload) {
+        Map<String, byte[]> files = new TreeMap<>(upload.files());
+        files.putAll(EnglishOfRegion.afterReplacing(own, upload.files()));
+        return files;
     }
 
     private UploadedFiles read(List<MultipartFile> sent, UUID release, String module) throws IOException {
@@ -58,6 +67,7 @@ public class ReleaseUploads {
         for (MultipartFile file : sent) {
             upload.add(Objects.requireNonNullElse(file.getOriginalFilename(), ""), file.getBytes());
         }
+        upload.placeLooseForms();
         return upload;
     }
 }

@@ -1,6 +1,7 @@
 package org.hito.modelling.release;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
@@ -23,6 +24,7 @@ final class UploadedFiles {
             Pattern.compile("<(?:\\w{1,20}:)?(?:process|decision)\\b[^<>]*?\\sid=\"([\\w-]+)\"");
 
     private final SortedMap<String, byte[]> files = new TreeMap<>();
+    private final Set<String> looseForms = new HashSet<>();
     private final Set<String> knownNames;
     private final String module;
     private boolean hasArchive;
@@ -45,6 +47,20 @@ final class UploadedFiles {
         }
     }
 
+    /** Moves each new form that came without a folder to that of an uploaded process which uses it. */
+    void placeLooseForms() {
+        for (String form : looseForms) {
+            String reference = "formRef=\"" + ModelFiles.id(form) + "\"";
+            files.keySet().stream()
+                    .filter(it -> it.endsWith(".bpmn")
+                            && new String(files.get(it), StandardCharsets.UTF_8).contains(reference))
+                    .findFirst()
+                    .map(it -> "forms/" + it.split("/", -1)[1] + form.substring(form.lastIndexOf('/')))
+                    .filter(it -> !files.containsKey(it))
+                    .ifPresent(it -> files.put(it, files.remove(form)));
+        }
+    }
+
     SortedMap<String, byte[]> files() {
         return files;
     }
@@ -60,6 +76,9 @@ final class UploadedFiles {
         }
         if (files.put(name, content) != null) {
             throw new BadInput("problem.model-release-file-twice", name);
+        }
+        if (name.endsWith(".form") && !knownNames.contains(name) && !LAID_OUT.matcher(path).matches()) {
+            looseForms.add(name);
         }
         ReleaseFiles.requireWithinLimits(files);
     }

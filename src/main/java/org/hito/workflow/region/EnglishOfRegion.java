@@ -2,10 +2,13 @@ package org.hito.workflow.region;
 
 import java.io.ByteArrayInputStream;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.camunda.bpm.model.bpmn.Bpmn;
 import org.camunda.bpm.model.bpmn.instance.BaseElement;
 import org.camunda.bpm.model.bpmn.instance.Documentation;
@@ -52,6 +55,30 @@ public final class EnglishOfRegion {
     /** The Spanish texts of models and forms, by key. */
     public static Map<String, String> spanish(SortedMap<String, byte[]> files) {
         return new EnglishOfRegion(files).spanish;
+    }
+
+    /**
+     * The English files of a release without the texts of the elements that replacing some of its files removes. A
+     * file that needs no change, or that is itself replaced, is left out.
+     */
+    public static Map<String, byte[]> afterReplacing(Map<String, byte[]> own, Map<String, byte[]> replacements) {
+        try {
+            SortedMap<String, byte[]> replaced = new TreeMap<>(own);
+            replaced.keySet().retainAll(replacements.keySet());
+            Set<String> removed = new HashSet<>(spanish(replaced).keySet());
+            removed.removeAll(spanish(new TreeMap<>(replacements)).keySet());
+            Map<String, byte[]> changed = new HashMap<>();
+            for (String file : RegionFolder.ENGLISH) {
+                SortedMap<String, String> texts = TranslationFile.parse(own.getOrDefault(file, new byte[0]));
+                if (!replacements.containsKey(file) && texts.keySet().removeAll(removed)) {
+                    changed.put(file, TranslationFile.format(texts));
+                }
+            }
+            return changed;
+        } catch (RuntimeException malformed) {
+            // The check reports the file.
+            return Map.of();
+        }
     }
 
     static Map<String, String> given(SortedMap<String, byte[]> region) {

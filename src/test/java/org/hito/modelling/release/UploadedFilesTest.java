@@ -113,4 +113,14 @@ class UploadedFilesTest {
     private static byte[] zip(String... names) {
         return ReleaseArchive.write(Stream.of(names).collect(Collectors.toMap(it -> it, it -> CONTENT)));
     }
+
+    @Test
+    void aLooseFormJoinsTheProcessThatUsesIt() {
+        upload.add("legal.form", "{\"id\":\"legal\"}".getBytes(UTF_8));
+        upload.add(MODEL, "<userTask camunda:formRef=\"legal\"/>".getBytes(UTF_8));
+
+        upload.placeLooseForms();
+
+        assertThat(upload.files()).containsOnlyKeys(MODEL, "forms/creation/legal.form");
+    }
 }
