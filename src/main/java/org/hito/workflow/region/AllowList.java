@@ -222,7 +222,9 @@ final class AllowList {
     }
 
     private void rejectExpression(String id, String text) {
-        faults.add(ModelFault.error(file, id, "expression", text, conditions.variables()));
+        List<String> unknown = conditions.unknownNames(text);
+        faults.add(ModelFault.error(
+                file, id, "expression", text, conditions.variables(), unknown.size(), String.join(", ", unknown)));
     }
 
     /** Leaves out the defaults that the parser adds from the schema. */

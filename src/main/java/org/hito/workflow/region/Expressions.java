@@ -1,5 +1,6 @@
 package org.hito.workflow.region;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -27,12 +28,14 @@ final class Expressions {
     private static final Pattern TOKEN = Pattern.compile(CONSTANT.pattern() + "|\\w+|[=!<>]=|&&|\\|\\||\\S");
 
     private final Set<String> released;
+    private final Set<String> standard;
     private final SortedSet<String> variables = new TreeSet<>();
 
     /** @param declared the variables that the model's own mappings and loops set */
     Expressions(Vocabulary vocabulary, Set<String> declared) {
         this.released = vocabulary.expressions();
-        variables.addAll(vocabulary.variables());
+        this.standard = vocabulary.variables();
+        variables.addAll(standard);
         variables.addAll(declared);
         variables.removeIf(it -> it.endsWith("Delegate"));
     }
@@ -126,7 +129,13 @@ final class Expressions {
         };
     }
 
+    /** The names in a text that are no answer and no variable, such as a mistyped key. */
+    List<String> unknownNames(String text) {
+        return variablesIn(text).stream().filter(it -> symbol(it).equals("?")).toList();
+    }
+
+    /** The model's own answers and variables come first. */
     String variables() {
-        return variables.stream().map(MemberCondition::display).collect(Collectors.joining(", "));
+        return variables.stream().sorted(Comparator.comparing(standard::contains)).map(MemberCondition::display).collect(Collectors.joining(", "));
     }
 }

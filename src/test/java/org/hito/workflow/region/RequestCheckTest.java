@@ -3,6 +3,8 @@ package org.hito.workflow.region;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
 import org.camunda.bpm.model.bpmn.instance.CallActivity;
 import org.camunda.bpm.model.bpmn.instance.EndEvent;
@@ -121,5 +123,27 @@ class RequestCheckTest {
                 .filter(it -> !it.warning())
                 .map(ModelFault::key)
                 .toList();
+    }
+
+    @Test
+    void a_mistyped_key_is_named_and_the_own_answers_are_listed_first() {
+        request.when(request.after("Start"), "askAmout > 5");
+
+        assertThat(request.faults())
+                .anySatisfy(it -> assertThat(it.message(Locale.ENGLISH))
+                        .contains("No form or step has “askAmout”", "variables: askAmount"));
+    }
+
+    @Test
+    void the_english_of_a_step_goes_when_an_upload_removes_the_step() {
+        Redrawing replacement = Redrawing.blank("requests/trip");
+        UserTask review = request.step("review");
+        Map<String, byte[]> own = request.files();
+        String english = "i18n/models_en.properties";
+        own.put(english, TranslationFile.format(Map.of("trip.End", "End", "trip." + review.getId(), "Review")));
+
+        Map<String, byte[]> changed = EnglishOfRegion.afterReplacing(own, replacement.files());
+
+        assertThat(TranslationFile.parse(changed.get(english))).containsOnlyKeys("trip.End");
     }
 }
