@@ -155,6 +155,7 @@ public class TaskForms {
     private final JsonMapper json;
     private final Map<String, FormHandler<?>> handlers;
     private final UnavailableTasks unavailable;
+    private final RepeatedDecisions decisions;
     private final Map<String, FormSchema> translated = new ConcurrentHashMap<>();
 
     TaskForms(
@@ -165,7 +166,7 @@ public class TaskForms {
             ReadOnlyAnswers readOnlyAnswers,
             JsonMapper json,
             List<FormHandler<?>> handlers,
-            UnavailableTasks unavailable) {
+            UnavailableTasks unavailable, RepeatedDecisions decisions) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;
@@ -174,6 +175,7 @@ public class TaskForms {
         this.json = json;
         this.handlers = handlers.stream().collect(Collectors.toMap(FormHandler::formId, Function.identity()));
         this.unavailable = unavailable;
+        this.decisions = decisions;
     }
 
     /** Whether all that followed from a form follows again from other answers. */
@@ -220,6 +222,7 @@ public class TaskForms {
                 : json.createObjectNode();
         handler.ifPresent(it -> initial.remove(it.decidedAnew()));
         if (handler.isEmpty()) {
+            decisions.clear(initial, form.schema(), row);
             readOnlyAnswers.fill(initial, form.schema(), row.businessKey());
         }
         Known known = known(task, form.schema(), title);

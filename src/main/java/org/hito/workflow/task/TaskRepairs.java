@@ -74,6 +74,8 @@ public class TaskRepairs {
     }
 
     private void lock(TaskRow task) {
-        table.lockOpen(task.id()).orElseThrow(() -> StateMoved.slip("problem.task-done"));
+        if (table.lockOpen(task.id()).isEmpty()) {
+            throw StateMoved.slip("problem.task-done");
+        }
     }
 }
