@@ -139,7 +139,7 @@ public class ProcessPerformance {
         List<PathMetrics> paths = new ArrayList<>();
         for (Branch branch : all) {
             if (listed.add(List.of(branch.source(), branch.flow()))) {
-                PathMetrics path = path(branch, passages, scope.disclosure());
+                PathMetrics path = path(branch, question(branch, all), passages, scope.disclosure());
                 if (branch.definition().equals(definitions.get(0).id()) || path.cases() != null && path.cases() > 0) {
                     paths.add(path);
                 }
@@ -148,7 +148,21 @@ public class ProcessPerformance {
         return paths;
     }
 
-    private PathMetrics path(Branch branch, List<Passages> passages, Disclosure disclosure) {
+    /** Gateways with the same name are told apart by the step before them. */
+    private String question(Branch branch, List<Branch> all) {
+        String name = label(branch, branch.source());
+        boolean shared = all.stream()
+                .anyMatch(it -> it.definition().equals(branch.definition())
+                        && !it.source().equals(branch.source())
+                        && label(it, it.source()).equals(name));
+        return shared ? label(branch, branch.previous()) + " · " + name : name;
+    }
+
+    private String label(Branch branch, String element) {
+        return models.labelIn(branch.definition(), element, locale());
+    }
+
+    private PathMetrics path(Branch branch, String question, List<Passages> passages, Disclosure disclosure) {
         Map<@Nullable String, Count> byFlow = new HashMap<>();
         passages.stream()
                 .filter(it -> it.source().equals(branch.source()))
@@ -158,9 +172,9 @@ public class ProcessPerformance {
         boolean shown = disclosure.showsChoice(List.copyOf(byFlow.values()));
         return new PathMetrics(
                 branch.flow(),
-                models.labelIn(branch.definition(), branch.source(), locale()),
+                question,
                 branch.labels().stream()
-                        .map(it -> models.labelIn(branch.definition(), it, locale()))
+                        .map(it -> label(branch, it))
                         .collect(Collectors.joining(" / ")),
                 shown ? disclosure.cases(taken) : null,
                 shown ? disclosure.percent(taken.cases(), total) : null);

@@ -19,10 +19,11 @@ public class ModelBranches {
     /**
      * One path of a choice. The history does not record flows, so flows between the same two nodes are one branch.
      *
+     * @param previous the element before the source, or else the source
      * @param flow the id of the first of these flows
      * @param labels the ids of the elements that name the branch: its named flows, or else its target
      */
-    public record Branch(String definition, String source, String flow, String target, List<String> labels) {}
+    public record Branch(String definition, String previous, String source, String flow, String target, List<String> labels) {}
 
     private final Map<String, List<Branch>> byDefinition = new ConcurrentHashMap<>();
 
@@ -61,8 +62,12 @@ public class ModelBranches {
                 .filter(it -> it.getName() != null)
                 .map(SequenceFlow::getId)
                 .toList();
-        return new Branch(
-                definition,
+        String previous = first.getSource().getIncoming().stream()
+                .map(SequenceFlow::getSource)
+                .findFirst()
+                .orElse(first.getSource())
+                .getId();
+        return new Branch(definition, previous,
                 first.getSource().getId(),
                 first.getId(),
                 target,
