@@ -14,8 +14,9 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
+import org.hito.workflow.task.FormEntries;
 
-/** Ends an open request, or annuls one that was made by mistake. Its steps stay in the history. */
+/** Ends an open request, or annuls one that ended without a review or a vote. Its steps stay in the history. */
 @CommandRoute(
         name = "cancel-request",
         summary = "Cancel a request, with reasons",
@@ -31,13 +32,15 @@ public class CancelRequest implements InputCommand<Request, SentGrounds, None> {
     private final Initiatives initiatives;
     private final TeamAccess team;
     private final CurrentActor actor;
+    private final FormEntries entries;
 
-    CancelRequest(RequestLife life, RequestVotes votes, Initiatives initiatives, TeamAccess team, CurrentActor actor) {
+    CancelRequest(RequestLife life, RequestVotes votes, Initiatives initiatives, TeamAccess team, CurrentActor actor, FormEntries entries) {
         this.life = life;
         this.votes = votes;
         this.initiatives = initiatives;
         this.team = team;
         this.actor = actor;
+        this.entries = entries;
     }
 
     @Override
@@ -56,7 +59,18 @@ public class CancelRequest implements InputCommand<Request, SentGrounds, None> {
     public Permission precondition(Request request) {
         return Permission.granted()
                 .unless(request.status() == RequestStatus.CANCELLED, CancelRequest::cancelledAlready)
-                .and(votes.allowsCancelling(request));
+                .unless(
+                        request.status() == RequestStatus.ENDED && wasDecidedByOthers(request),
+                        () -> new StateMoved("problem.request-decided"))
+                .unless(
+                        request.status() == RequestStatus.OPEN && votes.isHeld(request),
+                        () -> new StateMoved("problem.request-in-session"));
+    }
+
+    private boolean wasDecidedByOthers(Request request) {
+        return votes.hasDecided(request)
+                || entries.about(request.id().toString()).stream()
+                        .anyMatch(it -> !it.author().equals(request.requester()));
     }
 
     @Override

@@ -29,6 +29,7 @@ import org.springframework.stereotype.Component;
 public class PutRequest implements ComposedTitles {
 
     private static final String PAPER = "requests.item.paper";
+    private static final String EFFECT = "requests.item.effect";
     private static final int MAX_LINES = 10;
     private static final int MAX_LINE_LENGTH = 400;
 
@@ -73,7 +74,7 @@ public class PutRequest implements ComposedTitles {
                 null,
                 number,
                 request.title(),
-                summary(question, steps.get(0)),
+                summary(question, steps.get(0)) + "\n" + text(EFFECT),
                 List.of(new Paper(
                         text(PAPER, request.reference()),
                         RequestPaper.path(request.id(), number),
@@ -105,6 +106,11 @@ public class PutRequest implements ComposedTitles {
     @Override
     public List<String> frames(Locale language) {
         return ComposedLines.of(messages, language, PAPER);
+    }
+
+    @Override
+    public List<String> lines(Locale language) {
+        return ComposedLines.of(messages, language, EFFECT);
     }
 
     private String text(String key, Object... args) {

@@ -101,9 +101,10 @@ class RequestRecords implements RecordDeclaration {
                 Comparison.Match.EACH,
                 rows.of(
                         "/requests/{id}",
-                        ID,
+ "page",
                         """
-                        SELECT p.request AS "requestId", r.initiative, p.item, p.number, p.at AS "submittedAt",
+                        SELECT p.request AS "requestId", p.request AS page, r.initiative,
+                               p.item, p.number, p.at AS "submittedAt",
                                encode(sha256(convert_to(p.content, 'UTF8')), 'hex') AS sha256
                         FROM request_paper p JOIN request r ON r.id = p.request
                         """));

@@ -8,8 +8,6 @@ import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundsOfInitiative;
 import org.hito.document.DocumentView;
 import org.hito.document.ReadGrant;
-import org.hito.platform.Permission;
-import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 
 /** The votes of the council on a request, and who may read what it was shown. */
@@ -50,19 +48,15 @@ class RequestVotes implements ReadGrant {
         return papers.with(document).stream().map(this::vote).anyMatch(this::isReadable);
     }
 
-    /** A decision of the council on an ended request stands, and an item that a session has taken up stays there. */
-    Permission allowsCancelling(Request request) {
-        List<Round> last = of(request.id()).stream().map(Vote::round).toList();
-        return Permission.granted()
-                .unless(
-                        request.status() == RequestStatus.ENDED
-                                && last.stream().anyMatch(it -> it.end().outcome() != null),
-                        () -> new StateMoved("problem.request-decided"))
-                .unless(
-                        last.stream()
-                                .anyMatch(it ->
-                                        it.held() || (it.open() && it.call().inSession())),
-                        () -> new StateMoved("problem.request-in-session"));
+    boolean hasDecided(Request request) {
+        return of(request.id()).stream().anyMatch(it -> it.round().end().outcome() != null);
+    }
+
+    /** Whether the council has adjourned a vote, or is taking it in a session. */
+    boolean isHeld(Request request) {
+        return of(request.id()).stream()
+                .map(Vote::round)
+                .anyMatch(it -> it.held() || (it.open() && it.call().inSession()));
     }
 
     /** Ends the open votes without a decision. Ballots that were cast stay on record. */

@@ -77,6 +77,10 @@ class RequestsTest extends ReleaseTestBase {
         assertThat(page(professional, "/tasks/" + taskId(professional, "ask-trip")))
                 .contains("Falta la agenda");
         complete(professional, "ask-trip", Map.of("purpose", "Feria con agenda", "cost", SMALL));
+        assertThat(read(stage.director(), "/api/tasks/" + taskId(stage.director(), "review-trip") + "/form")
+                        .path("data")
+                        .has("verdict"))
+                .isFalse();
         review(stage.director(), "APPROVE");
 
         JsonNode ended = read(professional, "/api" + path);
@@ -84,7 +88,8 @@ class RequestsTest extends ReleaseTestBase {
         assertThat(ended.path("outcome").asString()).isEqualTo("Aprobado");
         assertThat(ended.path("subject").asString()).isEqualTo("Feria con agenda");
         assertThat(page(professional, path)).contains("Aprobado", "data-diagram", "Feria con agenda");
-        assertThat(page(professional, list()))
+                send(409, professional, "/api" + path + "/cancel", Map.of("grounds", "Ya no"));
+assertThat(page(professional, list()))
                 .contains(started.path("reference").asString(), "Solicitar un viaje");
         assertThat(read(professional, "/api/search?q=agenda").toString()).contains(path);
         assertThat(read(professional, "/api/tables/requests.json").toString()).contains("Feria con agenda");
@@ -120,6 +125,7 @@ class RequestsTest extends ReleaseTestBase {
         creation.council(stage, Vote.APPROVE);
         assertThat(read(chair, "/api" + path).path("outcome").asString()).isEqualTo("Aprobado");
         assertThat(page(professional, path)).contains("/rounds/" + round.id());
+        assertThat(page(creation.person("auditor", "AUDITOR"), path)).contains("Misión");
         Answer.bytes(mvc, 200, get("/api/rounds/" + round.id() + "/proof.zip").with(as.person(chair)));
         send(409, professional, "/api" + path + "/cancel", Map.of("grounds", "Ya no"));
         send(409, chair, "/api/rounds/" + round.id() + "/reopen", Map.of("grounds", "Otra vez"));
@@ -259,8 +265,9 @@ class RequestsTest extends ReleaseTestBase {
         activateUnchecked(files);
         try {
             start(403, stage.director(), SMALL);
-            assertThat(start(201, professional, SMALL).path("outcome").asString())
-                    .isEqualTo("Aprobado");
+            JsonNode ended = start(201, professional, SMALL);
+            assertThat(ended.path("outcome").asString()).isEqualTo("Aprobado");
+            send(200, professional, "/api/requests/" + ended.path("id").asString() + "/cancel", Map.of("grounds", "Error"));
         } finally {
             activateUnchecked(trip());
         }
