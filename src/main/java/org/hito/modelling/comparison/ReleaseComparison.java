@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.modelling.release.ActivationWarnings;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
@@ -17,7 +18,7 @@ import org.springframework.util.ConcurrentLruCache;
 
 /** Compares releases in the reader's language. The caller checks access. */
 @Component("releaseComparison")
-public class ReleaseComparison {
+public class ReleaseComparison implements ActivationWarnings {
 
     private static final int CACHED_TRANSLATIONS = 16;
 
@@ -87,6 +88,11 @@ public class ReleaseComparison {
         FileSet before = files(active);
         return new OutdatedTexts(before, after, key -> english(active, key), key -> english(release, key))
                 .warnings(after.changesSince(before));
+    }
+
+    @Override
+    public List<String> beforeActivating(ModelRelease release) {
+        return warnings(release).stream().map(ReleaseWarning::message).toList();
     }
 
     private List<FileChanges> summary(@Nullable ModelRelease from, ModelRelease to) {

@@ -8,8 +8,6 @@ import org.hito.command.CommandRoute;
 import org.hito.command.Irreversible;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.modelling.comparison.ReleaseComparison;
-import org.hito.modelling.comparison.ReleaseWarning;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.workflow.engine.ModelDeployment;
@@ -31,7 +29,7 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
     private final People people;
     private final Clock clock;
     private final CouncilNotices notices;
-    private final ReleaseComparison comparison;
+    private final ActivationWarnings warnings;
 
     ActivateRelease(
             ModelReleases releases,
@@ -40,14 +38,14 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
             People people,
             Clock clock,
             CouncilNotices notices,
-            ReleaseComparison comparison) {
+            ActivationWarnings warnings) {
         this.releases = releases;
         this.deployment = deployment;
         this.approval = approval;
         this.people = people;
         this.clock = clock;
         this.notices = notices;
-        this.comparison = comparison;
+        this.warnings = warnings;
     }
 
     @Override
@@ -66,9 +64,7 @@ public class ActivateRelease implements ButtonCommand<ModelRelease, ModelRelease
 
     @Override
     public List<String> consequences(ModelRelease release) {
-        return comparison.warnings(release).stream()
-                .map(ReleaseWarning::message)
-                .toList();
+        return warnings.beforeActivating(release);
     }
 
     @Override

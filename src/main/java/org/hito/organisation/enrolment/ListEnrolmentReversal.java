@@ -112,7 +112,8 @@ class ListEnrolmentReversal implements ImportReversal {
                         DELETE FROM enrolment
                         WHERE initiative = ? AND organisation = ? AND NOT proposed AND (decided_by IS NULL OR id = ?)
                         """)
-                .params(actor.initiative(), actor.organisation(), last == null ? null : last.id())
+                .params(actor.initiative(), actor.organisation())
+                .param(last == null ? null : last.id())
                 .update();
         trail.record(TrailEntry.of(AuditStream.initiative(actor.initiative()), "actor.left-out")
                 .with("organisation", actor.organisation().toString())

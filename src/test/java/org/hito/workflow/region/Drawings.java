@@ -61,12 +61,11 @@ final class Drawings {
     void assertFollow(OpenTask done, List<OpenTask> opened) {
         FlowNode from = repository.getBpmnModelInstance(done.definition()).getModelElementById(done.element());
         Set<String> next = reach(successors(from), it -> done.catchUp() || !waits(it));
-        assertThat(opened.stream().filter(it -> it.instance().equals(done.instance())))
-                .as("tasks after %s", done)
-                .allSatisfy(it -> {
-                    assertThat(it.element()).isIn(next);
-                    assertThat(it.catchUp()).isEqualTo(done.catchUp());
-                });
+        assertThat(opened)
+                .as("tasks after %s that are not drawn there", done)
+                .filteredOn(it -> it.instance().equals(done.instance()))
+                .filteredOn(it -> !next.contains(it.element()) || it.catchUp() != done.catchUp())
+                .isEmpty();
     }
 
     /** Each finished instance has a way through its last model on which every task was done, timed out or waived. */
