@@ -1,6 +1,5 @@
 package org.hito.request;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -59,13 +58,13 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
             int number, @Nullable UUID round, String paper, RoundStatus status, @Nullable Outcome decision) {}
 
     /**
-     * A request with its steps.
+     * A request with its steps. The first fields are those of {@link RequestSummary}.
      *
      * @param grounds why it was cancelled
      * @param steps the latest answers to each form
      */
     public record RequestDetail(
-            @JsonUnwrapped RequestSummary summary,
+            UUID id, String reference, UUID initiative, String type, String name, String subject, UUID requester, String requesterName, Instant startedAt, RequestStatus status, @Nullable String outcome, @Nullable String outcomeLabel, @Nullable Instant endedAt,
             @Nullable String grounds,
             List<DoneStep> steps,
             List<RequestVote> votes,
@@ -122,8 +121,9 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
     public RequestDetail view(Request request) {
         boolean follows = requests.follows(request);
         List<RequestVotes.Vote> shown = follows ? votes.of(request.id()) : votes.readable(request.id());
+        RequestSummary summary = summaries(List.of(request)).get(0);
         return new RequestDetail(
-                summaries(List.of(request)).get(0),
+                summary.id(), summary.reference(), summary.initiative(), summary.type(), summary.name(), summary.subject(), summary.requester(), summary.requesterName(), summary.startedAt(), summary.status(), summary.outcome(), summary.outcomeLabel(), summary.endedAt(),
                 request.grounds(),
                 follows
                         ? answers.about(request.id().toString())
