@@ -57,11 +57,13 @@ public class FormEntries implements GivenAnswers {
 
     /** All entries about whatever a process is about, oldest first. */
     public List<FormEntry> about(String businessKey) {
-        return jdbc.sql("SELECT * FROM inbox_entry WHERE business_key = ? ORDER BY at, id")
+        return ReadOnce.read(new About(businessKey), () -> jdbc.sql("SELECT * FROM inbox_entry WHERE business_key = ? ORDER BY at, id")
                 .param(businessKey)
                 .query(row())
-                .list();
+                .list());
     }
+
+    private record About(String businessKey) {}
 
     /** Like {@link #about}, without the ballots and opinions of council members. */
     List<FormEntry> withoutBallots(String businessKey) {
