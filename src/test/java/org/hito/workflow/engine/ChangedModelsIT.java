@@ -95,7 +95,7 @@ class ChangedModelsIT extends ReleaseTestBase {
 
         deployment.start();
         assertThat(Answer.of(mvc, 200, get("/setup-warnings").with(as.visitor("admin"))))
-                .contains(MODEL, STEP, "candidateUsers");
+                .contains(MODEL, STEP, "Candidate Users");
 
         Files.createDirectories(folder.resolve(MODEL).getParent());
         Files.writeString(folder.resolve(MODEL), faulty);
@@ -108,7 +108,7 @@ class ChangedModelsIT extends ReleaseTestBase {
         assertThatThrownBy(() -> deployment.start(folder.toString(), ShippedModels.files()))
                 .isInstanceOf(StartupRefused.class)
                 .hasMessageContaining("now()")
-                .hasMessageNotContaining("candidateUsers");
+                .hasMessageNotContaining("Candidate Users");
     }
 
     @Test
