@@ -34,7 +34,13 @@ public class CancelRequest implements InputCommand<Request, SentGrounds, None> {
     private final CurrentActor actor;
     private final FormEntries entries;
 
-    CancelRequest(RequestLife life, RequestVotes votes, Initiatives initiatives, TeamAccess team, CurrentActor actor, FormEntries entries) {
+    CancelRequest(
+            RequestLife life,
+            RequestVotes votes,
+            Initiatives initiatives,
+            TeamAccess team,
+            CurrentActor actor,
+            FormEntries entries) {
         this.life = life;
         this.votes = votes;
         this.initiatives = initiatives;

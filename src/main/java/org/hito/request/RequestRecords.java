@@ -101,7 +101,7 @@ class RequestRecords implements RecordDeclaration {
                 Comparison.Match.EACH,
                 rows.of(
                         "/requests/{id}",
- "page",
+                        "page",
                         """
                         SELECT p.request AS "requestId", p.request AS page, r.initiative,
                                p.item, p.number, p.at AS "submittedAt",

@@ -120,7 +120,8 @@ public class RequestTable {
                                 UPDATE request SET status = 'ENDED', end_event = ?, outcome = ?, ended_at = ?
                                 WHERE id = ? AND status = 'OPEN' RETURNING *
                                 """)
-                        .param(endEvent).params(outcome, Timestamp.from(at), id));
+                        .param(endEvent)
+                        .params(outcome, Timestamp.from(at), id));
     }
 
     /** False if the request was cancelled already. */
@@ -132,7 +133,8 @@ public class RequestTable {
                                 UPDATE request SET status = 'CANCELLED', grounds = ?, ended_at = coalesce(ended_at, ?)
                                 WHERE id = ? AND status <> 'CANCELLED' RETURNING *
                                 """)
-                        .param(grounds).params(Timestamp.from(at), id));
+                        .param(grounds)
+                        .params(Timestamp.from(at), id));
     }
 
     private boolean change(String event, JdbcClient.StatementSpec update) {

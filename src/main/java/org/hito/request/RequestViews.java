@@ -64,7 +64,19 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
      * @param steps the latest answers to each form
      */
     public record RequestDetail(
-            UUID id, String reference, UUID initiative, String type, String name, String subject, UUID requester, String requesterName, Instant startedAt, RequestStatus status, @Nullable String outcome, @Nullable String outcomeLabel, @Nullable Instant endedAt,
+            UUID id,
+            String reference,
+            UUID initiative,
+            String type,
+            String name,
+            String subject,
+            UUID requester,
+            String requesterName,
+            Instant startedAt,
+            RequestStatus status,
+            @Nullable String outcome,
+            @Nullable String outcomeLabel,
+            @Nullable Instant endedAt,
             @Nullable String grounds,
             List<DoneStep> steps,
             List<RequestVote> votes,
@@ -123,7 +135,19 @@ public class RequestViews implements ApiView<Request, RequestViews.RequestDetail
         List<RequestVotes.Vote> shown = follows ? votes.of(request.id()) : votes.readable(request.id());
         RequestSummary summary = summaries(List.of(request)).get(0);
         return new RequestDetail(
-                summary.id(), summary.reference(), summary.initiative(), summary.type(), summary.name(), summary.subject(), summary.requester(), summary.requesterName(), summary.startedAt(), summary.status(), summary.outcome(), summary.outcomeLabel(), summary.endedAt(),
+                summary.id(),
+                summary.reference(),
+                summary.initiative(),
+                summary.type(),
+                summary.name(),
+                summary.subject(),
+                summary.requester(),
+                summary.requesterName(),
+                summary.startedAt(),
+                summary.status(),
+                summary.outcome(),
+                summary.outcomeLabel(),
+                summary.endedAt(),
                 request.grounds(),
                 follows
                         ? answers.about(request.id().toString())

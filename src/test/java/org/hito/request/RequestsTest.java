@@ -88,8 +88,8 @@ class RequestsTest extends ReleaseTestBase {
         assertThat(ended.path("outcome").asString()).isEqualTo("Aprobado");
         assertThat(ended.path("subject").asString()).isEqualTo("Feria con agenda");
         assertThat(page(professional, path)).contains("Aprobado", "data-diagram", "Feria con agenda");
-                send(409, professional, "/api" + path + "/cancel", Map.of("grounds", "Ya no"));
-assertThat(page(professional, list()))
+        send(409, professional, "/api" + path + "/cancel", Map.of("grounds", "Ya no"));
+        assertThat(page(professional, list()))
                 .contains(started.path("reference").asString(), "Solicitar un viaje");
         assertThat(read(professional, "/api/search?q=agenda").toString()).contains(path);
         assertThat(read(professional, "/api/tables/requests.json").toString()).contains("Feria con agenda");
@@ -138,7 +138,9 @@ assertThat(page(professional, list()))
         creation.council(stage, Vote.REJECT);
         assertThat(differences()).isEmpty();
 
-        jdbc.sql("UPDATE request SET outcome = 'Aprobado' WHERE id = ?").param(id).update();
+        jdbc.sql("UPDATE request SET outcome = 'Aprobado' WHERE id = ?")
+                .param(id)
+                .update();
         jdbc.sql(
                         """
                         INSERT INTO request_paper (request, number, item, content, at)
@@ -267,7 +269,11 @@ assertThat(page(professional, list()))
             start(403, stage.director(), SMALL);
             JsonNode ended = start(201, professional, SMALL);
             assertThat(ended.path("outcome").asString()).isEqualTo("Aprobado");
-            send(200, professional, "/api/requests/" + ended.path("id").asString() + "/cancel", Map.of("grounds", "Error"));
+            send(
+                    200,
+                    professional,
+                    "/api/requests/" + ended.path("id").asString() + "/cancel",
+                    Map.of("grounds", "Error"));
         } finally {
             activateUnchecked(trip());
         }

@@ -173,9 +173,7 @@ public class ProcessPerformance {
         return new PathMetrics(
                 branch.flow(),
                 question,
-                branch.labels().stream()
-                        .map(it -> label(branch, it))
-                        .collect(Collectors.joining(" / ")),
+                branch.labels().stream().map(it -> label(branch, it)).collect(Collectors.joining(" / ")),
                 shown ? disclosure.cases(taken) : null,
                 shown ? disclosure.percent(taken.cases(), total) : null);
     }

@@ -77,7 +77,9 @@ final class UploadedFiles {
         if (files.put(name, content) != null) {
             throw new BadInput("problem.model-release-file-twice", name);
         }
-        if (name.endsWith(".form") && !knownNames.contains(name) && !LAID_OUT.matcher(path).matches()) {
+        if (name.endsWith(".form")
+                && !knownNames.contains(name)
+                && !LAID_OUT.matcher(path).matches()) {
             looseForms.add(name);
         }
         ReleaseFiles.requireWithinLimits(files);

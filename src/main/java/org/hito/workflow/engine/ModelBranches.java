@@ -23,7 +23,8 @@ public class ModelBranches {
      * @param flow the id of the first of these flows
      * @param labels the ids of the elements that name the branch: its named flows, or else its target
      */
-    public record Branch(String definition, String previous, String source, String flow, String target, List<String> labels) {}
+    public record Branch(
+            String definition, String previous, String source, String flow, String target, List<String> labels) {}
 
     private final Map<String, List<Branch>> byDefinition = new ConcurrentHashMap<>();
 
@@ -67,7 +68,9 @@ public class ModelBranches {
                 .findFirst()
                 .orElse(first.getSource())
                 .getId();
-        return new Branch(definition, previous,
+        return new Branch(
+                definition,
+                previous,
                 first.getSource().getId(),
                 first.getId(),
                 target,

@@ -136,6 +136,9 @@ final class Expressions {
 
     /** The model's own answers and variables come first. */
     String variables() {
-        return variables.stream().sorted(Comparator.comparing(standard::contains)).map(MemberCondition::display).collect(Collectors.joining(", "));
+        return variables.stream()
+                .sorted(Comparator.comparing(standard::contains))
+                .map(MemberCondition::display)
+                .collect(Collectors.joining(", "));
     }
 }

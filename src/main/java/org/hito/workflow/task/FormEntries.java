@@ -57,7 +57,8 @@ public class FormEntries implements GivenAnswers {
 
     /** All entries about whatever a process is about, oldest first. */
     public List<FormEntry> about(String businessKey) {
-        return ReadOnce.read(new About(businessKey), () -> jdbc.sql("SELECT * FROM inbox_entry WHERE business_key = ? ORDER BY at, id")
+        return ReadOnce.read(new About(businessKey), () -> jdbc.sql(
+                        "SELECT * FROM inbox_entry WHERE business_key = ? ORDER BY at, id")
                 .param(businessKey)
                 .query(row())
                 .list());

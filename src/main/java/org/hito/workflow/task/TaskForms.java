@@ -166,7 +166,8 @@ public class TaskForms {
             ReadOnlyAnswers readOnlyAnswers,
             JsonMapper json,
             List<FormHandler<?>> handlers,
-            UnavailableTasks unavailable, RepeatedDecisions decisions) {
+            UnavailableTasks unavailable,
+            RepeatedDecisions decisions) {
         this.forms = forms;
         this.texts = texts;
         this.submission = submission;

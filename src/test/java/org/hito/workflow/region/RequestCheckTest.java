@@ -129,9 +129,8 @@ class RequestCheckTest {
     void a_mistyped_key_is_named_and_the_own_answers_are_listed_first() {
         request.when(request.after("Start"), "askAmout > 5");
 
-        assertThat(request.faults())
-                .anySatisfy(it -> assertThat(it.message(Locale.ENGLISH))
-                        .contains("No form or step has “askAmout”", "variables: askAmount"));
+        assertThat(request.faults()).anySatisfy(it -> assertThat(it.message(Locale.ENGLISH))
+                .contains("No form or step has “askAmout”", "variables: askAmount"));
     }
 
     @Test
