@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.hito.testing.Depth;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.region.RegionModels;
@@ -33,8 +34,16 @@ class GuidedStepsTest {
                         it.endsWith(".bpmn") && !editor.elements("step", it).isEmpty());
     }
 
+    static List<String> sampledProcesses() {
+        return Depth.sample(processes().toList(), 3);
+    }
+
+    static List<String> sampledPhases() {
+        return Depth.sample(List.of("mobilisation", "strategy", "structuring", "implementation"), 1);
+    }
+
     @ParameterizedTest
-    @MethodSource("processes")
+    @MethodSource("sampledProcesses")
     void aReviewFitsAfterEveryOfferedStepAndCanBeRemoved(String file) {
         for (String after : editor.elements("step", file)) {
             List<String> conditions = editor.reset(new TreeMap<>()).options("step", file, after, "condition");
@@ -60,7 +69,7 @@ class GuidedStepsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"mobilisation", "strategy", "structuring", "implementation"})
+    @MethodSource("sampledPhases")
     void theStepsOfAPhaseAreReassignedMovedAndRemoved(String phase) {
         String file = "bpmn/creation/phase-" + phase + ".bpmn";
         for (String task : editor.elements("reassign", file)) {
