@@ -44,6 +44,7 @@ class IdempotencyRulesTest {
     private static final Set<String> HARMLESS = Set.of(
             "CommunityJson.address",
             "CorrectedRecord.path",
+            "FormValue.path",
             "KeptRecord.path",
             "NetworkPages.address",
             "Reason.url",
