@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 class StartableProcessPlugin extends AbstractCamundaConfiguration {
 
     /** No form field or table result can have this name. */
-    private static final String LAST_END = "hito.lastEndEvent";
+    private static final String LAST_END = "request.lastEndEvent";
 
     private final ApplicationEventPublisher events;
 

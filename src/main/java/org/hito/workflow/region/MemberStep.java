@@ -15,7 +15,7 @@ import org.xml.sax.helpers.LocatorImpl;
 public final class MemberStep {
 
     /** The collection that the engine is given for such a task. No model can use a name with a dot. */
-    public static final String COLLECTION = "hito.members";
+    public static final String COLLECTION = "step.members";
 
     private static final String INPUT = "loopDataInputRef";
 

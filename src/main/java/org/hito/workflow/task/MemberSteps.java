@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 @Component
 class MemberSteps extends AbstractProcessEnginePlugin {
 
-    private static final String MEMBER = "hito.member";
+    private static final String MEMBER = "step.member";
 
     /** Stands for the one task of a step that nobody holds. It is routed like any other. */
     private static final String NOBODY = "";
