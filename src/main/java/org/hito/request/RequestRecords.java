@@ -13,6 +13,7 @@ import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.hito.initiative.InitiativeSection;
 import org.hito.initiative.SectionPage;
+import org.hito.workflow.region.RequestModel;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
@@ -49,6 +50,7 @@ class RequestRecords implements RecordDeclaration {
                     .text("outcome", "it.outcome")
                     .time("endedAt", "it.ended_at"))
             .events(STARTED, REVISED, ENDED, CANCELLED)
+            .processes(ReadRule.TEAM, RequestModel.VOTE)
             .with(PublishedEvents.of("request", "/requests/{request}", "request=" + ID)
                     .on("started", STARTED)
                     .on("ended", ENDED)

@@ -80,7 +80,7 @@ class ReadRulesTest {
         "task.submitted, firm-call, true, false",
         "task.corrected, encounter, true, false",
         "task.submitted, phase-strategy, true, true",
-        "task.submitted, process-without-a-rule, false, false",
+        "task.submitted, process-without-a-rule, true, false",
         "module.event-without-a-rule, , false, false"
     })
     void contentIsShownByTheRuleOfItsEvent(String event, String process, boolean team, boolean council) {
