@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +36,7 @@ import org.hito.workflow.region.RandomChange.Answer;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.HandleTask;
 import org.hito.workflow.task.MyTasks.TaskView;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
@@ -47,8 +50,9 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A release changes ten models at random, and keeps the changes that the check accepts. An initiative then runs through
- * its creation, a year and a project. {@code -Dmodel.changes=500} and {@code -Dmodel.histories=50} play more seeds, and
- * {@code -Dmodel.first-seed=17} starts at that one.
+ * its creation, a year and a project: that is one history. Several initiatives share a community, which goes back and
+ * forth between releases while each migrates at its own moments. {@code -Dmodel.changes=500} and
+ * {@code -Dmodel.histories=50} play more seeds, and {@code -Dmodel.first-seed=17} starts at that one.
  */
 class RandomModelChangesIT extends ReleaseTestBase {
 
@@ -65,13 +69,18 @@ class RandomModelChangesIT extends ReleaseTestBase {
             "project/project-gating",
             "project/project-stage",
             "project/project-gate");
-    private static final int MAX_MOVES = 400;
+    private static final int MAX_EVENTS = 1200;
     private static final int FIRST_SEED = Integer.getInteger("model.first-seed", 0);
     private static final int RELEASES = 2;
     private static final int ATTEMPTS = 2;
+    private static final int HISTORIES = Integer.getInteger("model.histories", Depth.of(2, 500));
+    private static final int INITIATIVES_PER_COMMUNITY = Math.min(10, HISTORIES);
 
-    /** On average, the active release changes once in so many moves. */
+    /** On average, the active release changes once while each initiative makes so many moves. */
     private static final int MOVES_PER_RELEASE = 7;
+
+    /** On average, an initiative that missed a release migrates after so many moves. */
+    private static final int MOVES_PER_MIGRATION = 2;
 
     @Autowired
     FormCommands commands;
@@ -101,9 +110,8 @@ class RandomModelChangesIT extends ReleaseTestBase {
                 .map(it -> FIRST_SEED + it);
     }
 
-    static IntStream histories() {
-        return IntStream.range(0, Integer.getInteger("model.histories", Depth.of(1, 500)))
-                .map(it -> FIRST_SEED + it);
+    static IntStream communities() {
+        return IntStream.range(0, HISTORIES / INITIATIVES_PER_COMMUNITY).map(it -> FIRST_SEED + it);
     }
 
     @ParameterizedTest
@@ -112,11 +120,14 @@ class RandomModelChangesIT extends ReleaseTestBase {
         Random random = new Random(new SplittableRandom(seed).nextLong());
         activate(randomRelease(0, 1, random));
 
-        new Life(seed, random, List.of()).play();
+        Life life = new Life("Seed " + seed, random);
+        while (!life.isOver()) {
+            life.advance();
+        }
     }
 
     @ParameterizedTest
-    @MethodSource("histories")
+    @MethodSource("communities")
     void work_runs_as_drawn_through_migrations_returns_and_going_back(int seed) {
         Random random = new Random(new SplittableRandom(seed).split().nextLong());
         List<UUID> choice = new ArrayList<>(List.of(releases.active().id()));
@@ -124,8 +135,23 @@ class RandomModelChangesIT extends ReleaseTestBase {
             choice.add(
                     activateUnchecked(randomRelease(release, ATTEMPTS, random)).id());
         }
+        List<Life> lives = new ArrayList<>();
+        for (int number = 1; number <= INITIATIVES_PER_COMMUNITY; number++) {
+            lives.add(new Life("Seed %d, initiative %d".formatted(seed, number), new Random(random.nextLong())));
+        }
 
-        new Life(seed, random, choice).play();
+        while (!lives.isEmpty()) {
+            if (random.nextInt(MOVES_PER_RELEASE) == 0) {
+                int number = random.nextInt(choice.size());
+                UUID release = choice.get(number);
+                if (!release.equals(releases.active().id())) {
+                    creation.inTransaction(() -> activation.execute(releases.get(release)));
+                }
+                lives.forEach(it -> it.offer(release, number));
+            }
+            lives.forEach(Life::advance);
+            lives.removeIf(Life::isOver);
+        }
     }
 
     /** @param attempts how many changes are tried on each model until the check accepts one */
@@ -157,67 +183,97 @@ class RandomModelChangesIT extends ReleaseTestBase {
     /** One initiative, whose moves are chosen at random. */
     private final class Life {
 
-        private final int seed;
+        private final String name;
         private final Random random;
-        private final List<UUID> choice;
         private final Stage stage = creation.registered();
         private final Drawings drawings = new Drawings(jdbc, repository, stage.initiative());
         private final String path = "/initiatives/" + stage.initiative();
         private final List<String> log = new ArrayList<>();
+        private final Deque<String> processes =
+                new ArrayDeque<>(List.of("initiative-lifecycle", "operating-year", "project-gating"));
+        private String root = firstInstance();
+        private @Nullable UUID offered;
+        private @Nullable UUID project;
+        private int migrations;
 
-        /** @param choice the releases between which the community goes back and forth */
-        Life(int seed, Random random, List<UUID> choice) {
-            this.seed = seed;
+        Life(String name, Random random) {
+            this.name = name;
             this.random = random;
-            this.choice = choice;
         }
 
-        void play() {
-            try {
-                playUntilEndOf("initiative-lifecycle");
-                assertThat(creation.initiative(stage).status()).hasToString("OPERATING");
-                playUntilEndOf("operating-year");
-                assertThat(creation.trail(stage)).contains("operation.year-closed");
-                UUID project = propose();
-                playUntilEndOf("project-gating");
-                assertThat(projects.get(project).status()).hasToString("CLOSED");
+        boolean isOver() {
+            return processes.isEmpty();
+        }
 
-                assertListsOpen();
-                drawings.assertNoStepLeftOut();
-                assertThat(history.of(List.of(stage.initiative().toString(), project.toString()), List.of()))
-                        .isEmpty();
+        /** The release has been activated. The initiative mostly migrates to it, sooner or later. */
+        void offer(UUID release, int number) {
+            log.add("release " + number);
+            offered = random.nextInt(4) > 0 ? release : null;
+        }
+
+        void advance() {
+            try {
+                if (idsUnder(root, "SELECT id FROM tree").isEmpty()) {
+                    endProcess();
+                } else if (offered != null && random.nextInt(MOVES_PER_MIGRATION) == 0) {
+                    migrate(offered, random.nextInt(4) == 0 ? "WAIVE" : "CATCH_UP");
+                    offered = null;
+                } else {
+                    move();
+                }
             } catch (RuntimeException | AssertionError failure) {
                 Object cause = failure instanceof FormInvalid invalid ? invalid.errors() : failure;
                 LOG.error("Changes: {}\nMoves: {}", changes, log);
-                throw new AssertionError("Seed %d: %s".formatted(seed, cause), failure);
+                throw new AssertionError("%s: %s".formatted(name, cause), failure);
             }
         }
 
-        /** Makes any of the moves that are open in the first instance of the process, or in what it has called. */
-        private void playUntilEndOf(String process) {
-            String root = jdbc.sql(
+        private void endProcess() {
+            switch (processes.pop()) {
+                case "initiative-lifecycle" -> {
+                    assertThat(creation.initiative(stage).status()).hasToString("OPERATING");
+                    root = firstInstance();
+                }
+                case "operating-year" -> {
+                    assertThat(creation.trail(stage)).contains("operation.year-closed");
+                    project = propose();
+                    root = firstInstance();
+                }
+                default -> assertWholeHistory();
+            }
+        }
+
+        private void assertWholeHistory() {
+            assertThat(projects.get(project).status()).hasToString("CLOSED");
+            assertListsOpen();
+            drawings.assertNoStepLeftOut();
+            assertThat(history.of(List.of(stage.initiative().toString(), project.toString()), List.of()))
+                    .isEmpty();
+            LOG.info("{} ran as drawn: {} events, {} migrations", name, log.size(), migrations);
+        }
+
+        private String firstInstance() {
+            return jdbc.sql(
                             """
                             SELECT proc_inst_id_ FROM act_ru_variable v JOIN act_re_procdef d ON d.id_ = v.proc_def_id_
                             WHERE v.text_ = ? AND d.key_ = ?
                             """)
-                    .params(stage.initiative().toString(), process)
+                    .params(stage.initiative().toString(), processes.peek())
                     .query(String.class)
                     .single();
-            for (int move = 0; !idsUnder(root, "SELECT id FROM tree").isEmpty(); move++) {
-                List<Runnable> moves = moves(root);
-                assertThat(moves)
-                        .as("moves in %s at %s", process, idsUnder(root, "SELECT act_id_ FROM tree"))
-                        .isNotEmpty();
-                assertThat(move).isLessThan(MAX_MOVES);
-                if (!choice.isEmpty() && random.nextInt(MOVES_PER_RELEASE) == 0) {
-                    changeRelease();
-                } else {
-                    pick(moves).run();
-                }
-            }
         }
 
-        private List<Runnable> moves(String root) {
+        /** Makes any of the moves that are open in the current process, or in what it has called. */
+        private void move() {
+            List<Runnable> moves = moves();
+            assertThat(moves)
+                    .as("moves in %s at %s", processes.peek(), idsUnder(root, "SELECT act_id_ FROM tree"))
+                    .isNotEmpty();
+            assertThat(log).hasSizeLessThan(MAX_EVENTS);
+            pick(moves).run();
+        }
+
+        private List<Runnable> moves() {
             List<Runnable> moves = new ArrayList<>();
             List<String> tasks =
                     idsUnder(root, "SELECT t.id_ FROM act_ru_task t JOIN tree ON tree.id = t.execution_id_");
@@ -279,8 +335,7 @@ class RandomModelChangesIT extends ReleaseTestBase {
                 data.put(form + "Ticked", answer.ticked())
                         .put(form + "Amount", answer.amount())
                         .put(form + "Risk", answer.risk());
-            } else if (form.equals("decide-gate") && random.nextInt(5) == 0 && !log.contains("formulate-project")) {
-                // Only before the formulation: the schema client does not fill in the rows that a second one asks for.
+            } else if (form.equals("decide-gate") && random.nextInt(5) == 0) {
                 data.put("decision", "RECYCLE").put("grounds", "Faltan datos");
             } else if (form.equals("answer-remarks")) {
                 ArrayNode reopen = data.putArray("reopen");
@@ -313,19 +368,6 @@ class RandomModelChangesIT extends ReleaseTestBase {
                             .anyMatch(it -> form.equals(it.getCamundaFormRef()) && drawings.isWaived(it.getId()));
         }
 
-        /** Goes back or forward to another release, and mostly migrates to it. */
-        private void changeRelease() {
-            UUID active = releases.active().id();
-            UUID release = pick(choice);
-            log.add("release " + choice.indexOf(release));
-            if (!release.equals(active)) {
-                creation.inTransaction(() -> activation.execute(releases.get(release)));
-            }
-            if (random.nextInt(4) > 0) {
-                migrate(release, random.nextInt(4) == 0 ? "WAIVE" : "CATCH_UP");
-            }
-        }
-
         private void migrate(UUID release, String skipped) {
             JsonNode rehearsal = call("/migration/rehearsal", Map.of("release", release));
             List<String> effects = rehearsal
@@ -339,6 +381,7 @@ class RandomModelChangesIT extends ReleaseTestBase {
             if (rehearsal.path("possible").asBoolean()) {
                 assertThat(call("/migration", Map.of("release", release, "grounds", "Cambio", "skipped", skipped)))
                         .isEqualTo(rehearsal);
+                migrations++;
                 if (!effects.isEmpty()) {
                     assertListsOpen();
                 }
