@@ -77,6 +77,7 @@ public final class OwnVariables {
 
     private final Set<String> hitoVariables;
     private final Set<String> read;
+    private final Set<String> unread = new HashSet<>();
     private final Map<String, RuleTask> ruleTasks = new LinkedHashMap<>();
     private final Map<String, ExternalStep> externalSteps = new LinkedHashMap<>();
     private final Map<String, Kind> expectedKinds = new HashMap<>();
@@ -209,6 +210,11 @@ public final class OwnVariables {
         return number.doubleValue();
     }
 
+    /** The keys of the process's forms that no condition reads, for suggestions after a mistyped key. */
+    Set<String> unreadAnswers() {
+        return unread;
+    }
+
     boolean isRead(String name) {
         return read.contains(name);
     }
@@ -317,9 +323,11 @@ public final class OwnVariables {
     }
 
     private void addAnswers(FlowNode task, List<FormField> fields) {
-        List<Variable> answers = answersIn(fields, false)
-                .filter(it -> isRead(it.name()) && isFree(it.name()))
-                .toList();
+        List<Variable> readable =
+                answersIn(fields, false).filter(it -> isFree(it.name())).toList();
+        List<Variable> answers =
+                readable.stream().filter(it -> isRead(it.name())).toList();
+        readable.stream().map(Variable::name).filter(it -> !isRead(it)).forEach(unread::add);
         if (!answers.isEmpty()) {
             byElement.put(task.getId(), answers);
             byForm.put(ModelFiles.formRef(task), answers);

@@ -58,6 +58,7 @@ final class ProcessCheck {
     void check(BpmnModelInstance drawn, BpmnModelInstance model, OwnVariables own) {
         process(model);
         Set<String> readable = new HashSet<>(own.names());
+        readable.addAll(own.unreadAnswers());
         // MemberStepCheck explains what is wrong with these.
         OwnVariables.namesInConditions(model).stream()
                 .filter(it -> MemberCondition.of(it).isPresent())
