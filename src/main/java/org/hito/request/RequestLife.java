@@ -97,13 +97,13 @@ class RequestLife {
     @EventListener
     void on(InitiativeHeld event) {
         table.openIn(event.initiative())
-                .forEach(it -> processes.suspendBelow(it.type(), it.id().toString()));
+                .forEach(it -> processes.suspendAll(it.type(), it.id().toString()));
     }
 
     @EventListener
     void on(InitiativeResumed event) {
         table.openIn(event.initiative())
-                .forEach(it -> processes.activateBelow(it.type(), it.id().toString()));
+                .forEach(it -> processes.activateAll(it.type(), it.id().toString()));
     }
 
     private Instant now() {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.camunda.bpm.engine.impl.persistence.entity.SuspensionState;
 import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.hito.council.round.Round;
@@ -236,6 +237,31 @@ class RequestsTest extends ReleaseTestBase {
         assertThat(read(stage.director(), "/api/requests/" + id).path("status").asString())
                 .isEqualTo("CANCELLED");
         start(409, professional, SMALL);
+    }
+
+    @Test
+    void aRequestWaitsWithItsTimersWhileTheInitiativeIsOnHold() {
+        String kept = start(201, professional, LARGE).path("id").asString();
+        review(stage.director(), "APPROVE");
+        String dropped = start(201, professional, SMALL).path("id").asString();
+        String initiative = "/api/initiatives/" + stage.initiative();
+
+        send(200, stage.director(), initiative + "/hold", Map.of("grounds", "Sin presupuesto"));
+
+        assertThat(jdbc.sql("SELECT suspension_state_ FROM act_ru_execution WHERE business_key_ IN (?, ?)")
+                        .params(kept, dropped)
+                        .query(Integer.class)
+                        .list())
+                .containsOnly(SuspensionState.SUSPENDED.getStateCode());
+        send(200, stage.director(), initiative + "/resume", Map.of("grounds", "Hay presupuesto"));
+        creation.council(stage, Vote.APPROVE);
+        assertThat(read(professional, "/api/requests/" + kept).path("outcome").asString())
+                .isEqualTo("Aprobado");
+
+        send(200, stage.director(), initiative + "/hold", Map.of("grounds", "Sin presupuesto"));
+        send(200, stage.director(), initiative + "/withdraw", Map.of("grounds", "Sin empresas"));
+        assertThat(read(professional, "/api/requests/" + dropped).path("status").asString())
+                .isEqualTo("CANCELLED");
     }
 
     @Test

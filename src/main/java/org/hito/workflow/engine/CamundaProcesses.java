@@ -196,6 +196,18 @@ class CamundaProcesses implements Processes {
         below(rootProcess, businessKey).forEach(runtime::activateProcessInstanceById);
     }
 
+    @Override
+    public void suspendAll(String rootProcess, String businessKey) {
+        suspendBelow(rootProcess, businessKey);
+        runningInstance(rootProcess, businessKey).ifPresent(runtime::suspendProcessInstanceById);
+    }
+
+    @Override
+    public void activateAll(String rootProcess, String businessKey) {
+        runningInstance(rootProcess, businessKey).ifPresent(runtime::activateProcessInstanceById);
+        activateBelow(rootProcess, businessKey);
+    }
+
     /** By a statement of its own: inside a command, activating a process and changing its timer's entity lock each other out. */
     @Override
     public void moveTimer(String process, String businessKey, String elementId, Instant due) {

@@ -44,6 +44,12 @@ public interface Processes {
     /** Activates what {@link #suspendBelow} has suspended. */
     void activateBelow(String rootProcess, String businessKey);
 
+    /** Suspends the root of that key and all instances below it. */
+    void suspendAll(String rootProcess, String businessKey);
+
+    /** Activates what {@link #suspendAll} has suspended. */
+    void activateAll(String rootProcess, String businessKey);
+
     /** Moves the open timer at an element; nothing happens where none is open. */
     void moveTimer(String process, String businessKey, String elementId, Instant due);
 
