@@ -20,6 +20,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The money of a project, whichever way it comes in and leaves: by gates, and by what is contributed to it. */
 @ExtendWith(SendsTwice.class)
@@ -345,6 +346,35 @@ class ProjectMoneyTest extends ProjectJourney {
                         .body()
                         .findValuesAsString("event"))
                 .contains("project.money-stopped", "project.money-freed");
+    }
+
+    @Test
+    void aProjectSentBackFromItsExecutionNeedsNoMoreMoney() {
+        String id = propose(Map.of());
+        next(id, "decide-gate");
+        next(id, "screen-project");
+        next(id, "decide-gate");
+        assertThat(formulateWithoutParts(id).must(422).body().findValuesAsString("field")).contains("executionParts");
+        next(id, "formulate-project");
+        next(id, "decide-gate");
+        JsonNode budget = project(id).path("budget");
+        next(id, "report-progress");
+        next(id, tasks("director", id).get(0).path("definition").asString(), Map.of("decision", of("RECYCLE")));
+
+        formulateWithoutParts(id).must(200);
+        next(id, "decide-gate");
+
+        assertThat(project(id).path("gate").asString()).isEqualTo("G3");
+        assertThat(project(id).at("/budget/total")).isEqualTo(budget.path("total"));
+        assertThat(project(id).at("/budget/released")).isEqualTo(budget.path("released"));
+    }
+
+    private ApiClient.Answer formulateWithoutParts(String project) {
+        String task = "/api/tasks/" + tasks("director", project).get(0).path("id").asString();
+        ObjectNode data = new SchemaFiller(() -> "", Map.of())
+                .fill(client.get("director", task + "/form").must(200).body());
+        data.putArray("executionParts");
+        return client.post("director", task + "/complete", Map.of("data", data));
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public record FormulateProjectForm(
         String objective,
         List<DeliverableRow> deliverables,
-        List<PartRow> executionParts,
+        @Nullable List<PartRow> executionParts,
         BigDecimal closingAmount,
         List<ContributionRow> contributions,
         List<PartnerRow> partners,
@@ -44,7 +44,12 @@ public record FormulateProjectForm(
 
     Formulation formulation() {
         List<BudgetPart> parts = new ArrayList<>();
-        executionParts.forEach(it -> parts.add(BudgetPart.planned(Purpose.EXECUTION, it.part(), it.amount())));
+        if (executionParts == null || executionParts.isEmpty()) {
+            // An amount of zero removes the parts that have not been released.
+            parts.add(BudgetPart.planned(Purpose.EXECUTION, null, BigDecimal.ZERO));
+        } else {
+            executionParts.forEach(it -> parts.add(BudgetPart.planned(Purpose.EXECUTION, it.part(), it.amount())));
+        }
         parts.add(BudgetPart.planned(Purpose.CLOSING, null, closingAmount));
         return new Formulation(
                 deliverables.stream()

@@ -61,6 +61,9 @@ class FormulateProjectHandler implements FormHandler<FormulateProjectForm> {
     @Override
     public List<FieldError> between(TaskFacts task, Answers answers) {
         List<FieldError> errors = new ArrayList<>();
+        if (answers.rows("executionParts").isEmpty() && !isExecutionFunded(task)) {
+            errors.add(new FieldError("executionParts", "required", Map.of("kind", "list")));
+        }
         List<Answers> rows = answers.rows("deliverables");
         for (int i = 0; i < rows.size(); i++) {
             Answers row = rows.get(i);
@@ -70,6 +73,12 @@ class FormulateProjectHandler implements FormHandler<FormulateProjectForm> {
                     .ifPresent(it -> errors.add(FieldError.notBefore(field, first))));
         }
         return errors;
+    }
+
+    /** A project that was sent back from its execution may need no more money. */
+    private boolean isExecutionFunded(TaskFacts task) {
+        return projects.get(ProjectKey.of(task)).budget().parts().stream()
+                .anyMatch(it -> it.purpose() == Purpose.EXECUTION && it.released());
     }
 
     @Override
