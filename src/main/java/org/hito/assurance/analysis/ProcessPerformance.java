@@ -2,6 +2,7 @@ package org.hito.assurance.analysis;
 
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,6 +31,7 @@ import org.hito.workflow.engine.ProcessStatistics.Passages;
 import org.hito.workflow.engine.ProcessStatistics.Punctuality;
 import org.hito.workflow.engine.ReleaseNumbers;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
@@ -44,6 +46,7 @@ public class ProcessPerformance {
     private final ReleaseNumbers releaseNumbers;
     private final Models models;
     private final Clock clock;
+    private final MessageSource messages;
 
     ProcessPerformance(
             PerformanceScope scopes,
@@ -52,7 +55,7 @@ public class ProcessPerformance {
             ModelBranches branches,
             ReleaseNumbers releaseNumbers,
             Models models,
-            Clock clock) {
+            Clock clock, MessageSource messages) {
         this.scopes = scopes;
         this.times = times;
         this.statistics = statistics;
@@ -60,6 +63,7 @@ public class ProcessPerformance {
         this.releaseNumbers = releaseNumbers;
         this.models = models;
         this.clock = clock;
+        this.messages = messages;
     }
 
     /**
@@ -114,7 +118,7 @@ public class ProcessPerformance {
         models.stepsOf(definitions.get(0).id(), locale()).stream()
                 .filter(it -> it.kind().human() || completed.containsKey(it.id()))
                 .forEach(it -> names.put(it.id(), it.name()));
-        completed.keySet().forEach(it -> names.computeIfAbsent(it, id -> models.label(process, id, locale())));
+        completed.keySet().forEach(it -> names.computeIfAbsent(it, id -> distinctName(process, id, names.values())));
         List<StepMetrics> steps = new ArrayList<>();
         names.forEach((element, name) -> {
             Completed done = completed.getOrDefault(element, new Completed(element, Count.NONE, null));
@@ -127,6 +131,14 @@ public class ProcessPerformance {
                     disclosure.percent(due.onTime(), due.count())));
         });
         return steps;
+    }
+
+    /** A step whose id has changed is counted under each id, and its rows must not look alike. */
+    private String distinctName(String process, String element, Collection<String> taken) {
+        String name = models.label(process, element, locale());
+        return taken.contains(name)
+                ? messages.getMessage("performance.earlier-step", new Object[] {name}, locale())
+                : name;
     }
 
     /** The paths of the newest definition, and the earlier ones that have a number to show. */

@@ -137,6 +137,19 @@ class ProcessPerformanceIT extends ReleaseTestBase {
     }
 
     @Test
+    void aStepUnderItsEarlierIdIsMarked() {
+        Stage stage = creation.registered();
+        creation.work(stage);
+        String file = "bpmn/creation/phase-mobilisation.bpmn";
+        activateUnchecked(Map.of(file, shipped(file).replace(FIRST, "Activity_Renamed")));
+
+        JsonNode metrics = read(stage.director(), "").path("metrics");
+
+        assertThat(step(metrics, FIRST).path("name").asString())
+                .isEqualTo(step(metrics, "Activity_Renamed").path("name").asString() + " (versión anterior)");
+    }
+
+    @Test
     void aChangedDrawingLeavesRunningWorkUpToDate() {
         Stage stage = creation.registered();
         String file = "bpmn/creation/phase-mobilisation.bpmn";
