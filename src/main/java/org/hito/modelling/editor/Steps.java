@@ -1,8 +1,8 @@
 package org.hito.modelling.editor;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.hito.form.FormField;
+import org.hito.workflow.region.ModelFiles;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.w3c.dom.Element;
@@ -53,8 +53,7 @@ class Steps {
     static boolean isUsed(DraftFile form) {
         return DraftFile.all(form.own()).stream()
                 .filter(it -> it.type() == DraftFile.Type.PROCESS && it.folder().equals(form.folder()))
-                .anyMatch(it ->
-                        new String(it.content(), StandardCharsets.UTF_8).contains("formRef=\"" + form.id() + "\""));
+                .anyMatch(it -> ModelFiles.usesForm(it.content(), form.id()));
     }
 
     private static List<String> answers(DraftFile form) {

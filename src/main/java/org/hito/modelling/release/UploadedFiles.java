@@ -50,10 +50,8 @@ final class UploadedFiles {
     /** Moves each new form that came without a folder to that of an uploaded process which uses it. */
     void placeLooseForms() {
         for (String form : looseForms) {
-            String reference = "formRef=\"" + ModelFiles.id(form) + "\"";
             files.keySet().stream()
-                    .filter(it -> it.endsWith(".bpmn")
-                            && new String(files.get(it), StandardCharsets.UTF_8).contains(reference))
+                    .filter(it -> it.endsWith(".bpmn") && ModelFiles.usesForm(files.get(it), ModelFiles.id(form)))
                     .findFirst()
                     .map(it -> "forms/" + it.split("/", -1)[1] + form.substring(form.lastIndexOf('/')))
                     .filter(it -> !files.containsKey(it))

@@ -1,5 +1,6 @@
 package org.hito.workflow.region;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +40,20 @@ public final class ModelFiles {
         } catch (JacksonException malformed) {
             return Optional.empty();
         }
+    }
+
+    /** Whether a BPMN file shows the form. It may be malformed, so its text is searched. */
+    public static boolean usesForm(byte[] process, String form) {
+        return hasAttribute(process, "formRef", form);
+    }
+
+    static boolean calls(byte[] process, String called) {
+        return hasAttribute(process, "calledElement", called);
+    }
+
+    private static boolean hasAttribute(byte[] xml, String name, String value) {
+        String text = new String(xml, StandardCharsets.UTF_8);
+        return text.contains(name + "=\"" + value + "\"") || text.contains(name + "='" + value + "'");
     }
 
     /** The id of the form of a user task or start event. Empty if it has none. */
