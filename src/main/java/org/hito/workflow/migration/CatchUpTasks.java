@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.camunda.bpm.engine.RuntimeService;
@@ -73,6 +74,14 @@ class CatchUpTasks {
                 .params(instance, CatchUpBehavior.PRIORITY)
                 .query(Rows.of(OpenTask.class))
                 .list();
+    }
+
+    /** The process definition of the task, if it is an open catch-up task. */
+    Optional<String> definitionOf(String task) {
+        return jdbc.sql("SELECT proc_def_id_ FROM act_ru_task WHERE id_ = ? AND priority_ = ?")
+                .params(task, CatchUpBehavior.PRIORITY)
+                .query(String.class)
+                .optional();
     }
 
     /** The tokens of the main flow. */

@@ -20,6 +20,29 @@ final class Choices {
         this.facts = facts;
     }
 
+    /**
+     * Keeps only the latest choice of each exclusive gateway. The path of a return is over once the work was approved.
+     *
+     * @param order the ids of the elements, in the order in which the instance reached them
+     */
+    static List<SequenceFlow> latest(List<SequenceFlow> taken, List<String> order) {
+        return taken.stream()
+                .filter(it -> !(it.getSource() instanceof ExclusiveGateway) || isLatest(it, order))
+                .toList();
+    }
+
+    private static boolean isLatest(SequenceFlow flow, List<String> order) {
+        List<String> targets = flow.getSource().getOutgoing().stream()
+                .map(it -> it.getTarget().getId())
+                .toList();
+        return order.stream()
+                .skip(order.lastIndexOf(flow.getSource().getId()) + 1L)
+                .filter(targets::contains)
+                .findFirst()
+                .map(flow.getTarget().getId()::equals)
+                .orElse(true);
+    }
+
     List<SequenceFlow> at(FlowNode node) {
         List<SequenceFlow> flows = FlowGraph.outgoing(node);
         if (!(node instanceof EventBasedGateway)

@@ -2,6 +2,7 @@ package org.hito.workflow.migration;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import org.hito.form.FormField;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.logic.ProcessAnswers;
@@ -33,25 +34,25 @@ class OutdatedAnswers {
         this.texts = texts;
     }
 
-    List<OutdatedAnswer> of(RunningInstance instance) {
-        OwnVariables read = answers.variables(instance.latest());
+    /** @param businessKey the record that the process is about */
+    List<OutdatedAnswer> of(String definition, String businessKey, UUID initiative) {
+        OwnVariables read = answers.variables(definition);
         List<OutdatedAnswer> outdated = new ArrayList<>();
-        read.answers().forEach((form, variables) -> entries.newestAbout(instance.businessKey(), form)
-                .ifPresent(entry -> outdated.addAll(in(entry, variables, instance))));
+        read.answers().forEach((form, variables) -> entries.newestAbout(businessKey, form)
+                .ifPresent(entry -> outdated.addAll(in(entry, variables, definition))));
         for (String name : read.names()) {
             for (OwnVariables.Source source : read.sources(name)) {
-                String about = source.ofInitiative() ? instance.initiative().toString() : instance.businessKey();
-                entries.newestAbout(about, source.form())
-                        .ifPresent(entry -> outdated.addAll(in(entry, read.named(name), instance)));
+                entries.newestAbout(source.ofInitiative() ? initiative.toString() : businessKey, source.form())
+                        .ifPresent(entry -> outdated.addAll(in(entry, read.named(name), definition)));
             }
         }
         return outdated;
     }
 
-    private List<OutdatedAnswer> in(FormEntry entry, List<Variable> read, RunningInstance instance) {
+    private List<OutdatedAnswer> in(FormEntry entry, List<Variable> read, String definition) {
         return read.stream()
                 .filter(it -> !fits(entry.data().path(it.name()), it))
-                .map(it -> new OutdatedAnswer(entry.form(), label(instance, entry.form(), it.name())))
+                .map(it -> new OutdatedAnswer(entry.form(), label(definition, entry.form(), it.name())))
                 .toList();
     }
 
@@ -69,8 +70,8 @@ class OutdatedAnswers {
         };
     }
 
-    private String label(RunningInstance instance, String formId, String key) {
-        DeployedForms.DeployedForm form = forms.of(instance.latest(), formId);
+    private String label(String definition, String formId, String key) {
+        DeployedForms.DeployedForm form = forms.of(definition, formId);
         return form.schema()
                 .localised(texts.of(form, LocaleContextHolder.getLocale()))
                 .field(key)

@@ -184,6 +184,22 @@ class MigrationIT extends MigrationTestBase {
     }
 
     @Test
+    void aStepOnThePathOfAReturnIsNotSkippedOnceTheWorkIsApproved() {
+        Stage stage = at("submit-milestone");
+        creation.work(stage);
+        creation.council(stage, Vote.RETURN);
+        creation.workUntilNothingWaits(stage);
+        creation.council(stage, Vote.APPROVE);
+        activateUnchecked(new Rewiring(new ChangedProcess("creation/initiative-lifecycle")
+                        .step("CallActivity_ApproveMobilisation", "review", DIRECTOR))
+                .moveOnto("Task_review", "Flow_MobilisationResolution_Returned")
+                .files());
+
+        assertThat(migrate(stage, "CATCH_UP")).isEmpty();
+        assertThat(creation.waiting(stage)).isNotEmpty().doesNotContain("review");
+    }
+
+    @Test
     void aRemovedOpenStepGivesWayToWhatReplacesItEvenOnHold() {
         activate(withReview().files());
         Stage stage = at("review");
@@ -353,6 +369,8 @@ class MigrationIT extends MigrationTestBase {
 
         assertThat(rehearse(stage).toString()).contains("«Requiere permiso»").doesNotContain("80.000.000");
         assertThat(migrate(stage, "WAIVE")).containsExactly("FORM_CHANGED Task_review");
+        assertThat(taskPage(stage, "review")).contains("La pregunta «Requiere permiso» cambió");
+        assertThat(taskPage(stage, "assess-environment")).doesNotContain("cambió");
         assertThatThrownBy(() -> creation.workOn(stage, "assess-environment"))
                 .hasMessage("problem.migration.catch-up-first");
         creation.workOn(stage, "review", data -> data.put("amount", 80_000_000));
@@ -370,6 +388,7 @@ class MigrationIT extends MigrationTestBase {
 
         assertThat(migrate(stage, "CATCH_UP")).containsExactly("STEP_SKIPPED Task_permit");
         assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("identify-actors", "permit");
+        assertThat(taskPage(stage, "permit")).contains("El proceso cambió cuando la iniciativa ya había pasado");
     }
 
     @Test

@@ -124,4 +124,12 @@ abstract class MigrationTestBase extends ReleaseTestBase {
     String read(UUID person, String path) {
         return Answer.of(mvc, 200, get(path).with(path.startsWith("/api") ? as.person(person) : as.visitor(person)));
     }
+
+    String taskPage(Stage stage, String step) {
+        return creation.open(stage).stream()
+                .filter(it -> it.definition().equals(step))
+                .map(it -> read(stage.director(), "/tasks/" + it.id()))
+                .findFirst()
+                .orElseThrow();
+    }
 }

@@ -82,6 +82,15 @@ final class Rewiring {
         return this;
     }
 
+    Rewiring moveOnto(String id, String flowId) {
+        SequenceFlow out = node(id).getOutgoing().iterator().next();
+        SequenceFlow flow = model.getModelElementById(flowId);
+        List.copyOf(node(id).getIncoming()).forEach(it -> redirect(it, out.getTarget()));
+        redirect(out, flow.getTarget());
+        redirect(flow, node(id));
+        return this;
+    }
+
     Rewiring swapWithNext(String id) {
         SequenceFlow between = node(id).getOutgoing().iterator().next();
         FlowNode next = between.getTarget();
