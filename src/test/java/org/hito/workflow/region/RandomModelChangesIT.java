@@ -74,10 +74,10 @@ class RandomModelChangesIT extends ReleaseTestBase {
     private static final int RELEASES = 2;
     private static final int ATTEMPTS = 2;
     private static final int HISTORIES = Integer.getInteger("model.histories", Depth.of(2, 500));
-    private static final int INITIATIVES_PER_COMMUNITY = Math.min(10, HISTORIES);
+    private static final int INITIATIVES_PER_COMMUNITY = Math.min(20, HISTORIES);
 
     /** On average, the active release changes once while each initiative makes so many moves. */
-    private static final int MOVES_PER_RELEASE = 7;
+    private static final int MOVES_PER_RELEASE = 11;
 
     /** On average, an initiative that missed a release migrates after so many moves. */
     private static final int MOVES_PER_MIGRATION = 2;
@@ -105,6 +105,9 @@ class RandomModelChangesIT extends ReleaseTestBase {
 
     private final List<RandomChange> changes = new ArrayList<>();
 
+    /** A failure ends only its own history, so that one run shows them all. */
+    private final List<String> failures = new ArrayList<>();
+
     static IntStream seeds() {
         return IntStream.range(0, Integer.getInteger("model.changes", Depth.of(10, 40)) / MODELS.size())
                 .map(it -> FIRST_SEED + it);
@@ -124,6 +127,8 @@ class RandomModelChangesIT extends ReleaseTestBase {
         while (!life.isOver()) {
             life.advance();
         }
+
+        assertThat(failures).isEmpty();
     }
 
     @ParameterizedTest
@@ -152,6 +157,8 @@ class RandomModelChangesIT extends ReleaseTestBase {
             lives.forEach(Life::advance);
             lives.removeIf(Life::isOver);
         }
+
+        assertThat(failures).isEmpty();
     }
 
     /** @param attempts how many changes are tried on each model until the check accepts one */
@@ -223,8 +230,9 @@ class RandomModelChangesIT extends ReleaseTestBase {
                 }
             } catch (RuntimeException | AssertionError failure) {
                 Object cause = failure instanceof FormInvalid invalid ? invalid.errors() : failure;
-                LOG.error("Changes: {}\nMoves: {}", changes, log);
-                throw new AssertionError("%s: %s".formatted(name, cause), failure);
+                LOG.error("{} failed\nChanges: {}\nMoves: {}", name, changes, log, failure);
+                failures.add(name + ": " + cause);
+                processes.clear();
             }
         }
 
