@@ -125,6 +125,11 @@ public record FormField(
         return properties.containsKey(CURRENCY);
     }
 
+    /** How many decimals typed text can have. Money has two at most, so 500.000 is half a million. */
+    int typedDecimals() {
+        return money() ? Math.min(validation.decimalDigits(), 2) : validation.decimalDigits();
+    }
+
     /** The currency of an amount where the form itself says it. */
     Optional<String> currency() {
         return Optional.ofNullable(properties.get(CURRENCY))

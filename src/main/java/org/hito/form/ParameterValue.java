@@ -66,7 +66,7 @@ final class ParameterValue {
     }
 
     private static JsonNode number(FormField field, String typed, String unit) {
-        int decimals = field.validation().decimalDigits();
+        int decimals = field.typedDecimals();
         Optional<BigDecimal> number =
                 field.money() ? TypedAmount.read(typed, decimals, unit) : TypedQuantity.read(typed, decimals, unit);
         return number.map(ParameterValue::exact)

@@ -246,7 +246,7 @@ public record ViewNode(
 
     /** How many decimals a number may have. */
     public int decimals() {
-        return field.validation().decimalDigits();
+        return field.typedDecimals();
     }
 
     /** What a number must be at least, or null. */

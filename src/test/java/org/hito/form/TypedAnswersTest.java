@@ -146,6 +146,14 @@ class TypedAnswersTest {
         assertThat(TestForms.complete(PESOS, "{'amount':1500000}").data()).isEqualTo(json("{'amount':1500000}"));
     }
 
+    @Test
+    void moneyHasNoThirdDecimalEvenIfItsFormSetsNoLimit() {
+        FormSchema form =
+                TestForms.form("{'type':'number','key':'amount','label':'Monto','properties':{'currency':'COP'}}");
+
+        assertThat(kept(form, typed(form, "500.000"))).isEqualTo(json("{'amount':500000}"));
+    }
+
     private static ObjectNode typed(FormSchema schema, String text, String... more) {
         MultiValueMap<String, String> params = new LinkedMultiValueMap<>();
         params.add("amount", text);

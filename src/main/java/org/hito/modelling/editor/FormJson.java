@@ -60,6 +60,9 @@ final class FormJson {
                 .put("key", key);
         if (type == FieldType.DATE) {
             field.put("subtype", "date");
+        } else if (type == FieldType.NUMBER) {
+            // With more decimals, 500.000 would be read as 500.
+            field.put("decimalDigits", 2);
         }
         field.put(labelAttribute(field), label).putObject("validate").put("required", required);
         return field;
