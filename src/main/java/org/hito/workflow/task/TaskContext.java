@@ -4,12 +4,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.hito.document.DocumentView;
 import org.hito.document.ReadGrant;
 import org.hito.form.FormValue;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Sha256;
+import org.hito.workflow.engine.ShippedModels;
+import org.hito.workflow.region.TaskAssignment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
@@ -17,8 +21,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * The earlier answers and files that the holder of an open task may read. A step that the chamber has assigned shows the whole
- * phase, year, founding, project or request, and gives no other access to the initiative. A decision, and a step that is done
- * again, show the chamber's own steps.
+ * phase, year, founding, project or request, and gives no other access to the initiative. A decision shows the chamber's own
+ * steps. A step that is done again, or that the chamber has added, shows those that led to it.
  */
 @Component
 public class TaskContext implements ReadGrant {
@@ -72,7 +76,7 @@ public class TaskContext implements ReadGrant {
         TaskRow task = inHand.row();
         if (task.initiative() == null
                 || task.state() != TaskRow.State.OPEN
-                || !(grantsAccess(task) || inHand.entered() != null)) {
+                || !(grantsAccess(task) || inHand.entered() != null || !ShippedModels.hasForm(task.form()))) {
             return List.of();
         }
         List<FormEntry> all = entries(task);
@@ -86,7 +90,7 @@ public class TaskContext implements ReadGrant {
             FormEntry entry = shown.get(i);
             steps.add(step(entry.form(), views.get(i), entry.data(), isRecent(entry, task, since)));
         }
-        if (decides(task)) {
+        if (decides(task) || TaskAssignment.isOwn(task.process())) {
             answers.waived(task.businessKey())
                     .forEach(it -> steps.add(step("", it, JsonNodeFactory.instance.objectNode(), true)));
         }
@@ -99,11 +103,15 @@ public class TaskContext implements ReadGrant {
 
     /** When the task's form was last submitted. For a first time, when the step before it was. */
     private static Instant since(TaskRow task, List<FormEntry> all) {
-        return all.stream()
-                .filter(it -> it.form().equals(task.form()))
-                .map(FormEntry::at)
-                .max(Comparator.naturalOrder())
-                .orElse(all.isEmpty() ? task.created() : all.get(all.size() - 1).at());
+        // The engine's times end at milliseconds.
+        Instant opened = task.created().plusMillis(1);
+        return latest(all, it -> it.form().equals(task.form()))
+                .or(() -> latest(all, it -> it.at().isBefore(opened)))
+                .orElse(task.created());
+    }
+
+    private static Optional<Instant> latest(List<FormEntry> all, Predicate<FormEntry> wanted) {
+        return all.stream().filter(wanted).map(FormEntry::at).max(Comparator.naturalOrder());
     }
 
     private static boolean isRecent(FormEntry entry, TaskRow task, Instant since) {
