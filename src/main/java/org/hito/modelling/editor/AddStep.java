@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.hito.form.FieldType;
 import org.hito.form.FormOption;
+import org.hito.form.FormSchema;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -18,6 +19,9 @@ import tools.jackson.databind.node.ObjectNode;
 class AddStep implements GuidedChange {
 
     private static final String ALWAYS = "ALWAYS";
+
+    /** A gate decision releases money at once, so a review after it could stop nothing. */
+    private static final String GATE = "project-gate";
 
     private final DraftTexts texts;
     private final Steps steps;
@@ -60,11 +64,10 @@ class AddStep implements GuidedChange {
                 .addObject()
                 .put("type", FieldType.TEXTAREA.name())
                 .put("required", true);
-        return new Prompt(
-                texts.editorForm("step")
-                        .withChoice("who", performers.options(file, LocaleContextHolder.getLocale()))
-                        .withChoice("condition", when),
-                initial);
+        FormSchema form = texts.editorForm("step")
+                .withChoice("who", performers.options(file, LocaleContextHolder.getLocale()))
+                .withChoice("condition", when);
+        return new Prompt(file.id().equals(GATE) ? form.without("review") : form, initial);
     }
 
     @Override

@@ -85,10 +85,12 @@ public final class GuidedEditor {
                 .toList();
     }
 
+    FormSchema form(String change, String name, String element) {
+        return changes.find(file(name), change).prompt(file(name), element).schema();
+    }
+
     List<String> options(String change, String name, String element, String field) {
-        FormSchema form =
-                changes.find(file(name), change).prompt(file(name), element).schema();
-        return form.field(field).orElseThrow().options().stream()
+        return form(change, name, element).field(field).orElseThrow().options().stream()
                 .map(FormOption::value)
                 .toList();
     }

@@ -196,6 +196,26 @@ class GuidedStepsTest {
     }
 
     @Test
+    void twoTypesOfRequestCannotShareAName() {
+        editor.createRequest(SPONSORSHIP.formatted(WITH_LIMITS));
+        editor.createRequest(SPONSORSHIP.formatted(WITH_LIMITS));
+
+        assertThat(new RegionModels(ShippedModels.files(), editor.files()).faults())
+                .filteredOn(ModelFault::blocksUpload)
+                .extracting(ModelFault::key)
+                .containsExactly("request-name-taken");
+    }
+
+    @Test
+    void noReviewIsOfferedAfterAGateDecision() {
+        assertThat(editor.form("step", "bpmn/project/project-gate.bpmn", "UserTask_DecideGate")
+                        .field("review"))
+                .isEmpty();
+        assertThat(editor.form("step", PHASE, "UserTask_MapCluster").field("review"))
+                .isPresent();
+    }
+
+    @Test
     void aRequestThatALaterReviewSendsBackStartsOver() {
         String file = editor.createRequest(SPONSORSHIP.formatted(WITH_LIMITS));
 
@@ -211,7 +231,7 @@ class GuidedStepsTest {
                         "new-question",
                         form,
                         "",
-                        "{label: 'Riesgo', type: 'LIST', required: true, options: 'Bajo\\n\\nAlto\\nAlto!', optionsEnglish: 'Low'}")
+                        "{label: 'Riesgo', type: 'LIST', required: true, options: 'Bajo\\n\\nAlto\\nAlto\\nAlto!', optionsEnglish: 'Low'}")
                 .apply(
                         "question",
                         form,
@@ -220,7 +240,8 @@ class GuidedStepsTest {
 
         assertUsable(PHASE, "the question");
         assertThat(editor.options("step", PHASE, "UserTask_MapCluster", "condition"))
-                .contains("riesgo == 'BAJO'", "riesgo == 'ALTO'", "riesgo == 'ALTO2'", "riesgo == 'CRITICO'");
+                .contains("riesgo == 'BAJO'", "riesgo == 'ALTO'", "riesgo == 'ALTO2'", "riesgo == 'CRITICO'")
+                .doesNotContain("riesgo == 'ALTO3'");
     }
 
     private static String review(String who, String condition) {
