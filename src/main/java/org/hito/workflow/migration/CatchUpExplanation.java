@@ -3,22 +3,25 @@ package org.hito.workflow.migration;
 import java.util.List;
 import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
+import org.hito.workflow.task.TaskRepairs;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Explains on a catch-up task why it is open, and which earlier answers no longer fit. */
+/** Explains why a catch-up task is open, and warns on a task that cannot be submitted before it. */
 @Component
 class CatchUpExplanation implements TaskAside {
 
     private final CatchUpTasks catchUp;
     private final OutdatedAnswers outdated;
     private final MessageSource messages;
+    private final TaskRepairs tasks;
 
-    CatchUpExplanation(CatchUpTasks catchUp, OutdatedAnswers outdated, MessageSource messages) {
+    CatchUpExplanation(CatchUpTasks catchUp, OutdatedAnswers outdated, MessageSource messages, TaskRepairs tasks) {
         this.catchUp = catchUp;
         this.outdated = outdated;
         this.messages = messages;
+        this.tasks = tasks;
     }
 
     @Override
@@ -28,9 +31,17 @@ class CatchUpExplanation implements TaskAside {
 
     @Override
     public List<String> warnings(TaskFacts task) {
-        return catchUp.definitionOf(task.id())
-                .map(definition -> explain(task, definition))
-                .orElse(List.of());
+        List<CatchUpTasks.OpenTask> open = catchUp.besideTask(task.id());
+        if (open.isEmpty()) {
+            return List.of();
+        }
+        return open.stream()
+                .filter(it -> it.id().equals(task.id()))
+                .findFirst()
+                .map(it -> explain(task, it.definition()))
+                .orElseGet(() -> tasks.findOpen(task.id()).flatMap(it -> catchUp.awaitedBy(it, open)).stream()
+                        .map(names -> text("problem.migration.catch-up-first", names))
+                        .toList());
     }
 
     private List<String> explain(TaskFacts task, String definition) {

@@ -63,25 +63,41 @@ class CatchUpTasks {
 
     /** The open catch-up tasks of the instance, its callers and the instances that they called. */
     List<OpenTask> inTreeOf(String instance) {
+        return query("?", instance);
+    }
+
+    /** @param instance an SQL expression for the id of an instance, with one parameter */
+    private List<OpenTask> query(String instance, String parameter) {
         return jdbc.sql(
                         """
                         SELECT t.id_ AS id, t.proc_inst_id_ AS instance, t.execution_id_ AS execution,
                           t.proc_def_id_ AS definition, t.task_def_key_ AS element
                         FROM act_ru_execution own JOIN act_ru_execution e ON e.root_proc_inst_id_ = own.root_proc_inst_id_
                           JOIN act_ru_task t ON t.proc_inst_id_ = e.id_
-                        WHERE own.id_ = ? AND t.priority_ = ? ORDER BY element
-                        """)
-                .params(instance, CatchUpBehavior.PRIORITY)
+                        WHERE own.id_ = %s AND t.priority_ = ? ORDER BY element
+                        """
+                                .formatted(instance))
+                .params(parameter, CatchUpBehavior.PRIORITY)
                 .query(Rows.of(OpenTask.class))
                 .list();
     }
 
-    /** The process definition of the task, if it is an open catch-up task. */
-    Optional<String> definitionOf(String task) {
-        return jdbc.sql("SELECT proc_def_id_ FROM act_ru_task WHERE id_ = ? AND priority_ = ?")
-                .params(task, CatchUpBehavior.PRIORITY)
-                .query(String.class)
-                .optional();
+    /** The open catch-up tasks in the tree of instances that the task belongs to. */
+    List<OpenTask> besideTask(String task) {
+        return query("(SELECT proc_inst_id_ FROM act_ru_task WHERE id_ = ?)", task);
+    }
+
+    /** The names of the catch-up tasks that must be done before this task is submitted. */
+    Optional<String> awaitedBy(TaskRow task, List<OpenTask> open) {
+        boolean waits = !RunningInstance.VOTES.contains(task.process())
+                && !open.isEmpty()
+                && open.stream().noneMatch(it -> it.id().equals(task.id()))
+                && leadsToDecision(task);
+        return waits
+                ? Optional.of(open.stream()
+                        .map(it -> models.labelIn(it.definition(), it.element(), LocaleContextHolder.getLocale()))
+                        .collect(Collectors.joining("; ")))
+                : Optional.empty();
     }
 
     /** The tokens of the main flow. */
@@ -151,14 +167,9 @@ class CatchUpTasks {
         if (RunningInstance.VOTES.contains(task.process()) || models.version(task.processDefinition()) == 1) {
             return;
         }
-        List<OpenTask> open = inTreeOf(task.processInstance());
-        if (!open.isEmpty() && open.stream().noneMatch(it -> it.id().equals(task.id())) && leadsToDecision(task)) {
-            throw StateMoved.slip(
-                    "problem.migration.catch-up-first",
-                    open.stream()
-                            .map(it -> models.labelIn(it.definition(), it.element(), LocaleContextHolder.getLocale()))
-                            .collect(Collectors.joining("; ")));
-        }
+        awaitedBy(task, inTreeOf(task.processInstance())).ifPresent(names -> {
+            throw StateMoved.slip("problem.migration.catch-up-first", names);
+        });
     }
 
     private boolean leadsToDecision(TaskRow task) {

@@ -106,7 +106,8 @@ class InstanceMigrator {
             this.visited = tree.instance(instance.id()).order();
             // A returned milestone still rests on the path of its first round.
             for (Processes.ProcessNode round : tree.withEarlierRounds(instance.id())) {
-                taken.addAll(Choices.latest(state.graph(round.definitionId()).flows(models.flowsWalked(round)), round.order()));
+                taken.addAll(Choices.latest(
+                        state.graph(round.definitionId()).flows(models.flowsWalked(round)), round.order()));
                 passed.addAll(round.finishedElements());
                 passed.addAll(round.activeElements());
             }
@@ -130,7 +131,8 @@ class InstanceMigrator {
                     .forEach(it -> passed.remove(it.getId()));
             openCatchUp.forEach(passed::remove);
             inTarget(List.copyOf(passed)).forEach(it -> passed.add(it.getId()));
-            List<OutdatedAnswer> outdated = outdatedAnswers.of(instance.latest(), instance.businessKey(), instance.initiative());
+            List<OutdatedAnswer> outdated =
+                    outdatedAnswers.of(instance.latest(), instance.businessKey(), instance.initiative());
             outdated.stream()
                     .flatMap(it -> target.tasksWith(it.form()).stream())
                     .filter(CatchUpPlan::supports)

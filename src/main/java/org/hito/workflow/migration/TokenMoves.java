@@ -100,13 +100,20 @@ final class TokenMoves {
         if (removed instanceof StartEvent && removed.getParentElement() instanceof SubProcess parent) {
             return replacement(parent, seen);
         }
-        return removed.getIncoming().stream()
-                .max(Comparator.comparing(
-                        it -> visited.lastIndexOf(it.getSource().getId())))
-                .flatMap(flow -> target.find(flow.getSource().getId())
-                        .or(() -> renamed(flow.getSource()))
-                        .map(previous -> after(previous, flow))
-                        .orElseGet(() -> replacement(flow.getSource(), seen)));
+        // The latest arrival may belong to a loop that is removed as a whole.
+        List<SequenceFlow> arrivals = removed.getIncoming().stream()
+                .sorted(Comparator.comparing(
+                        it -> -visited.lastIndexOf(it.getSource().getId())))
+                .toList();
+        for (SequenceFlow flow : arrivals) {
+            Optional<FlowNode> previous = target.find(flow.getSource().getId()).or(() -> renamed(flow.getSource()));
+            Optional<FlowNode> next =
+                    previous.isPresent() ? after(previous.get(), flow) : replacement(flow.getSource(), seen);
+            if (next.isPresent() || !source.loops().contains(flow)) {
+                return next;
+            }
+        }
+        return Optional.empty();
     }
 
     /** A gateway decides again if the flow that it chose is gone. A removed parallel branch is dropped. */

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.put;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.camunda.bpm.engine.ManagementService;
@@ -20,6 +22,7 @@ import org.hito.audit.Difference;
 import org.hito.council.rule.Vote;
 import org.hito.creation.phase.CreationScene.Stage;
 import org.hito.initiative.Phase;
+import org.hito.modelling.editor.GuidedEditor;
 import org.hito.platform.CommunityCalendar;
 import org.hito.testing.Answer;
 import org.hito.testing.ChangedProcess;
@@ -200,6 +203,26 @@ class MigrationIT extends MigrationTestBase {
     }
 
     @Test
+    void aCorrectionShowsTheReasonAndGoesWithItsReview() {
+        GuidedEditor editor = new GuidedEditor();
+        String file = "bpmn/creation/phase-mobilisation.bpmn";
+        String review = "{name: '%s', instructions: 'Revise.', review: true, who: 'director,professional'}";
+        editor.apply("step", file, FIRST, review.formatted("Uno"))
+                .apply("step", file, "UserTask_Uno", review.formatted("Dos"));
+        Map<String, String> files = new TreeMap<>();
+        editor.files().forEach((name, content) -> files.put(name, new String(content, StandardCharsets.UTF_8)));
+        activateUnchecked(files);
+        Stage stage = at("dos");
+        creation.work(stage, data -> data.put("reviewDecision2", "SEND_BACK").put("reviewReason2", "Falta la firma"));
+
+        assertThat(taskPage(stage, "correct-dos")).contains("Falta la firma");
+
+        activate(Map.of());
+        assertThat(migrate(stage, "CATCH_UP")).contains("TASK_REMOVED UserTask_CorrectDos");
+        assertThat(creation.waiting(stage)).containsExactly("assess-environment");
+    }
+
+    @Test
     void aRemovedOpenStepGivesWayToWhatReplacesItEvenOnHold() {
         activate(withReview().files());
         Stage stage = at("review");
@@ -370,7 +393,9 @@ class MigrationIT extends MigrationTestBase {
         assertThat(rehearse(stage).toString()).contains("«Requiere permiso»").doesNotContain("80.000.000");
         assertThat(migrate(stage, "WAIVE")).containsExactly("FORM_CHANGED Task_review");
         assertThat(taskPage(stage, "review")).contains("La pregunta «Requiere permiso» cambió");
-        assertThat(taskPage(stage, "assess-environment")).doesNotContain("cambió");
+        assertThat(taskPage(stage, "assess-environment"))
+                .contains("Revisión jurídica.")
+                .doesNotContain("cambió");
         assertThatThrownBy(() -> creation.workOn(stage, "assess-environment"))
                 .hasMessage("problem.migration.catch-up-first");
         creation.workOn(stage, "review", data -> data.put("amount", 80_000_000));
