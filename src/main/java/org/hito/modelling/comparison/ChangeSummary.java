@@ -1,6 +1,7 @@
 package org.hito.modelling.comparison;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -149,14 +150,16 @@ final class ChangeSummary {
     /** Leaves a translation as a change of its own only if its Spanish text has no entry. */
     private void distribute(FileChanges bundle) {
         Map<String, String> english = TranslationFile.parse(after.files().getOrDefault(bundle.file(), new byte[0]));
-        Set<String> oldKeys = keys(before);
-        Set<String> newKeys = keys(after);
+        Map<String, String> oldTexts = spanish(before);
+        Map<String, String> newTexts = spanish(after);
         List<Change> own = new ArrayList<>();
         for (Change text : bundle.changes()) {
             String key = text.element();
             Detail detail =
                     new Detail(wording.text("english"), null, english.getOrDefault(key, wording.text("not-set")));
-            if (oldKeys.contains(key) == newKeys.contains(key) && !attach(key, detail)) {
+            boolean attached = oldTexts.containsKey(key) != newTexts.containsKey(key) || attach(key, detail);
+            // The label of an arrow has no entry of its own, and is part of that of its source.
+            if (!attached && Objects.equals(oldTexts.get(key), newTexts.get(key))) {
                 own.add(text);
             }
         }
@@ -167,10 +170,10 @@ final class ChangeSummary {
         }
     }
 
-    private Set<String> keys(FileSet files) {
-        return differences.stream()
-                .flatMap(it -> files.spanish(it.file()).keySet().stream())
-                .collect(Collectors.toSet());
+    private Map<String, String> spanish(FileSet files) {
+        Map<String, String> texts = new HashMap<>();
+        differences.forEach(it -> texts.putAll(files.spanish(it.file())));
+        return texts;
     }
 
     private boolean attach(String key, Detail translation) {

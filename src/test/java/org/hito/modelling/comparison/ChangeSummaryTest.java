@@ -75,6 +75,17 @@ class ChangeSummaryTest {
     }
 
     @Test
+    void theEnglishLabelOfAnArrowIsNoEntryOfItsOwn() {
+        String request = editor.createRequest(
+                "{name: 'Viaje', starters: ['professional'], review: 'NEVER', vote: 'ABOVE', voteLimit: 9000}");
+        base = editor.files();
+
+        editor.apply("limit", request, "Flow_ToVote", "{value: 8000}");
+
+        assertThat(summary()).singleElement().asString().contains("is more than 8000");
+    }
+
+    @Test
     void anArrowThatSkipsAStepIsNotHiddenBehindANewStep() {
         editor.apply("step", PHASE, "UserTask_MapCluster", COSTS);
         String model = new String(editor.files().get(PHASE), UTF_8);
