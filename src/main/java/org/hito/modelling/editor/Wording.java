@@ -21,11 +21,12 @@ record Wording(String spanish, String english) {
                 answers.path(key).asString(""), answers.path(key + "English").asString(""));
     }
 
-    /** Pairs the lines of both languages. Blank lines do not count. */
+    /** Pairs the lines of both languages. Blank and repeated lines do not count. */
     List<Wording> lines() {
         List<String> originals = lines(spanish);
         List<String> translations = lines(english);
         return IntStream.range(0, originals.size())
+                .filter(i -> originals.indexOf(originals.get(i)) == i)
                 .mapToObj(i -> new Wording(originals.get(i), i < translations.size() ? translations.get(i) : ""))
                 .toList();
     }

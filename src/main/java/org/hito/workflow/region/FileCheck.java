@@ -1,11 +1,17 @@
 package org.hito.workflow.region;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.camunda.bpm.model.bpmn.instance.Process;
 
-/** Checks that each of a chamber's new files has a unique name and that a process uses it. */
+/** Checks that a chamber's new files and request types have unique names, and that a process uses each file. */
 final class FileCheck {
 
     private FileCheck() {}
@@ -15,6 +21,12 @@ final class FileCheck {
                 .filter(it -> it.getKey().endsWith(".bpmn"))
                 .map(Map.Entry::getValue)
                 .toList();
+        Map<String, String> requests = new TreeMap<>();
+        all.forEach((file, content) -> {
+            if (file.endsWith(".bpmn") && !shipped.containsKey(file)) {
+                requestName(file, content).ifPresent(it -> requests.put(file, it));
+            }
+        });
         for (String file : all.keySet()) {
             if (shipped.containsKey(file)
                     || faults.stream().anyMatch(it -> it.file().equals(file))) {
@@ -30,15 +42,23 @@ final class FileCheck {
             } else if (name.endsWith(".form") && models.stream().noneMatch(it -> ModelFiles.usesForm(it, id))
                     || name.endsWith(".bpmn")
                             && models.stream().noneMatch(it -> ModelFiles.calls(it, id))
-                            && !isRequest(file, all.get(file))) {
+                            && !requests.containsKey(file)) {
                 faults.add(ModelFault.notice(file, "", "file-unused"));
             }
         }
+        Set<String> names = new HashSet<>();
+        requests.forEach((file, name) -> {
+            if (!names.add(name.strip().toLowerCase(Locale.ROOT))) {
+                faults.add(ModelFault.warning(file, "", "request-name-taken", name));
+            }
+        });
     }
 
-    private static boolean isRequest(String file, byte[] content) {
+    /** Empty for other processes. */
+    private static Optional<String> requestName(String file, byte[] content) {
         return Optional.ofNullable(ProcessCheck.read(file, content, new ArrayList<>()))
-                .flatMap(RequestModel::of)
-                .isPresent();
+                .filter(it -> RequestModel.of(it).isPresent())
+                .flatMap(it -> it.getModelElementsByType(Process.class).stream().findFirst())
+                .map(it -> Objects.toString(it.getName(), ModelFiles.id(file)));
     }
 }
