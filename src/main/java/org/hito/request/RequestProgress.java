@@ -14,6 +14,7 @@ import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.TaskNames;
 import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /** Where a request is in its diagram, and whom it waits for. */
@@ -28,8 +29,13 @@ public class RequestProgress {
      */
     public record Waiting(String task, String name, List<String> holders, @Nullable Instant due, boolean mine) {}
 
-    /** The process instance, and the flows that it has taken. */
-    public record Progress(Processes.ProcessNode node, List<String> flows, List<Waiting> waiting) {}
+    /**
+     * The process instance, and the flows that it has taken.
+     *
+     * @param automatic the names of the external tasks and timers that it waits for
+     */
+    public record Progress(
+            Processes.ProcessNode node, List<String> flows, List<Waiting> waiting, List<String> automatic) {}
 
     private final Processes processes;
     private final Models models;
@@ -76,6 +82,11 @@ public class RequestProgress {
                                 holders(it, audiences.getOrDefault(it.id(), List.of())),
                                 it.due(),
                                 mine.contains(it.id())))
+                        .toList(),
+                models.stepsOf(node.definitionId(), LocaleContextHolder.getLocale()).stream()
+                        .filter(it ->
+                                !it.kind().human() && node.activeElements().contains(it.id()))
+                        .map(Models.Step::name)
                         .toList());
     }
 

@@ -306,6 +306,32 @@ class RequestsTest extends ReleaseTestBase {
     }
 
     @Test
+    void thePageNamesTheExternalTaskThatARequestWaitsFor() {
+        Map<String, String> files = trip();
+        String start = "sourceRef=\"StartEvent_Requested\"";
+        files.put(
+                MODEL,
+                files.get(MODEL)
+                        .replace(start, "sourceRef=\"Reserve\"")
+                        .replaceAll("<bpmn:(incoming|outgoing)>.*?</bpmn:\\1>", "")
+                        .replaceFirst(
+                                "<bpmn:sequenceFlow ",
+                                """
+                                <bpmn:serviceTask id="Reserve" name="Reservar fondos" camunda:type="external" camunda:topic="trip-funds"/>
+                                <bpmn:sequenceFlow id="ToReserve" %s targetRef="Reserve"/>$0"""
+                                        .formatted(start)));
+        activateUnchecked(files);
+        try {
+            String path =
+                    "/requests/" + start(201, professional, SMALL).path("id").asString();
+            assertThat(page(professional, path)).contains("Reservar fondos", "un sistema externo");
+            send(200, professional, "/api" + path + "/cancel", Map.of("grounds", "Error"));
+        } finally {
+            activateUnchecked(trip());
+        }
+    }
+
+    @Test
     void badInputAndStrangersAreRejected() {
         UUID stranger = creation.registered().director();
         String id = start(201, professional, SMALL).path("id").asString();
@@ -334,10 +360,15 @@ class RequestsTest extends ReleaseTestBase {
                 302,
                 post(form)
                         .param("purpose", "Rueda de negocios")
-                        .param("cost", "1.200.000")
+                        .param("cost", "500.000")
                         .with(as.visitor(professional)));
 
         assertThat(page(professional, list())).contains("Rueda de negocios");
+        assertThat(jdbc.sql("SELECT data::jsonb ->> 'cost' FROM inbox_entry WHERE initiative = ? AND form = 'ask-trip'")
+                        .param(stage.initiative())
+                        .query(String.class)
+                        .single())
+                .isEqualTo("500000");
     }
 
     private static Map<String, String> trip() {
