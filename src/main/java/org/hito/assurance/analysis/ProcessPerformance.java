@@ -55,7 +55,8 @@ public class ProcessPerformance {
             ModelBranches branches,
             ReleaseNumbers releaseNumbers,
             Models models,
-            Clock clock, MessageSource messages) {
+            Clock clock,
+            MessageSource messages) {
         this.scopes = scopes;
         this.times = times;
         this.statistics = statistics;

@@ -1,9 +1,11 @@
 package org.hito.workflow.engine;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.camunda.bpm.engine.RepositoryService;
@@ -11,6 +13,7 @@ import org.camunda.bpm.model.bpmn.instance.EventBasedGateway;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
 import org.camunda.bpm.model.bpmn.instance.SequenceFlow;
 import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
 
 /** Finds the places at which a model chooses between paths. */
 @Component
@@ -19,7 +22,7 @@ public class ModelBranches {
     /**
      * One path of a choice. The history does not record flows, so flows between the same two nodes are one branch.
      *
-     * @param previous the element before the source, or else the source
+     * @param previous the nearest named element before the source, or else the source
      * @param flow the id of the first of these flows
      * @param labels the ids of the elements that name the branch: its named flows, or else its target
      */
@@ -56,6 +59,17 @@ public class ModelBranches {
                 .values();
     }
 
+    private static FlowNode namedBefore(FlowNode source) {
+        Set<FlowNode> seen = new HashSet<>();
+        for (FlowNode node = source; seen.add(node) && !node.getIncoming().isEmpty(); ) {
+            node = node.getIncoming().iterator().next().getSource();
+            if (StringUtils.hasText(node.getName())) {
+                return node;
+            }
+        }
+        return source;
+    }
+
     private static Branch branch(String definition, List<SequenceFlow> flows) {
         SequenceFlow first = flows.get(0);
         String target = first.getTarget().getId();
@@ -63,11 +77,7 @@ public class ModelBranches {
                 .filter(it -> it.getName() != null)
                 .map(SequenceFlow::getId)
                 .toList();
-        String previous = first.getSource().getIncoming().stream()
-                .map(SequenceFlow::getSource)
-                .findFirst()
-                .orElse(first.getSource())
-                .getId();
+        String previous = namedBefore(first.getSource()).getId();
         return new Branch(
                 definition,
                 previous,
