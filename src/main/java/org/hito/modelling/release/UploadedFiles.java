@@ -3,6 +3,7 @@ package org.hito.modelling.release;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -50,8 +51,10 @@ final class UploadedFiles {
     /** Moves each new form that came without a folder to that of an uploaded process which uses it. */
     void placeLooseForms() {
         for (String form : looseForms) {
-            files.keySet().stream()
-                    .filter(it -> it.endsWith(".bpmn") && ModelFiles.usesForm(files.get(it), ModelFiles.id(form)))
+            files.entrySet().stream()
+                    .filter(it -> it.getKey().endsWith(".bpmn"))
+                    .filter(it -> ModelFiles.usesForm(it.getValue(), ModelFiles.id(form)))
+                    .map(Map.Entry::getKey)
                     .findFirst()
                     .map(it -> "forms/" + it.split("/", -1)[1] + form.substring(form.lastIndexOf('/')))
                     .filter(it -> !files.containsKey(it))
