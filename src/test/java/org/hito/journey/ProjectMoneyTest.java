@@ -354,7 +354,8 @@ class ProjectMoneyTest extends ProjectJourney {
         next(id, "decide-gate");
         next(id, "screen-project");
         next(id, "decide-gate");
-        assertThat(formulateWithoutParts(id).must(422).body().findValuesAsString("field")).contains("executionParts");
+        assertThat(formulateWithoutParts(id).must(422).body().findValuesAsString("field"))
+                .contains("executionParts");
         next(id, "formulate-project");
         next(id, "decide-gate");
         JsonNode budget = project(id).path("budget");
@@ -370,7 +371,8 @@ class ProjectMoneyTest extends ProjectJourney {
     }
 
     private ApiClient.Answer formulateWithoutParts(String project) {
-        String task = "/api/tasks/" + tasks("director", project).get(0).path("id").asString();
+        String task =
+                "/api/tasks/" + tasks("director", project).get(0).path("id").asString();
         ObjectNode data = new SchemaFiller(() -> "", Map.of())
                 .fill(client.get("director", task + "/form").must(200).body());
         data.putArray("executionParts");

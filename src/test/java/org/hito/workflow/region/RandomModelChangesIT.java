@@ -52,7 +52,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A release changes ten models at random, and keeps the changes that the check accepts. An initiative then runs through
  * its creation, a year and a project: that is one history. Several initiatives share a community, which goes back and
  * forth between releases while each migrates at its own moments. {@code -Dmodel.changes=500} and
- * {@code -Dmodel.histories=50} play more seeds, and {@code -Dmodel.first-seed=17} starts at that one.
+ * {@code -Dmodel.histories=60} play more seeds, and {@code -Dmodel.first-seed=17} starts at that one.
  */
 class RandomModelChangesIT extends ReleaseTestBase {
 
