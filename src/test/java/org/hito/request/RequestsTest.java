@@ -307,25 +307,51 @@ class RequestsTest extends ReleaseTestBase {
 
     @Test
     void thePageNamesTheExternalTaskThatARequestWaitsFor() {
-        Map<String, String> files = trip();
-        String start = "sourceRef=\"StartEvent_Requested\"";
-        files.put(
-                MODEL,
-                files.get(MODEL)
-                        .replace(start, "sourceRef=\"Reserve\"")
-                        .replaceAll("<bpmn:(incoming|outgoing)>.*?</bpmn:\\1>", "")
-                        .replaceFirst(
-                                "<bpmn:sequenceFlow ",
-                                """
-                                <bpmn:serviceTask id="Reserve" name="Reservar fondos" camunda:type="external" camunda:topic="trip-funds"/>
-                                <bpmn:sequenceFlow id="ToReserve" %s targetRef="Reserve"/>$0"""
-                                        .formatted(start)));
-        activateUnchecked(files);
+        activateUnchecked(
+                tripStartingWith(
+                        """
+                <bpmn:serviceTask id="First" name="Reservar fondos" camunda:type="external" camunda:topic="trip-funds"/>
+                """));
         try {
             String path =
                     "/requests/" + start(201, professional, SMALL).path("id").asString();
             assertThat(page(professional, path)).contains("Reservar fondos", "un sistema externo");
             send(200, professional, "/api" + path + "/cancel", Map.of("grounds", "Error"));
+        } finally {
+            activateUnchecked(trip());
+        }
+    }
+
+    @Test
+    void aBlockedStepNeverGoesToTheRequesterAndItsSkipIsShownToThoseWhoDecide() {
+        activateUnchecked(
+                tripStartingWith(
+                        """
+                <bpmn:userTask id="First" name="Revisar la póliza" camunda:formRef="missing"
+                  camunda:formRefBinding="deployment" camunda:candidateGroups="director"/>
+                """));
+        try {
+            start(201, professional, LARGE);
+            UUID admin = creation.person("admin", "ADMINISTRATOR");
+            String incident = read(admin, "/api/incidents")
+                    .valueStream()
+                    .filter(it -> it.path("initiative")
+                            .asString("")
+                            .equals(stage.initiative().toString()))
+                    .map(it -> "/api/incidents/" + it.path("id").asString())
+                    .findFirst()
+                    .orElseThrow();
+
+            Map<String, Object> toRequester = Map.of("person", "colleague-" + professional, "grounds", "Está libre");
+            assertThat(send(409, admin, incident + "/reassign", toRequester).toString())
+                    .contains("Nadie revisa su propia solicitud");
+            send(204, admin, incident + "/skip", Map.of("grounds", "No hay aseguradora"));
+
+            assertThat(page(stage.director(), "/tasks/" + taskId(stage.director(), "review-trip")))
+                    .contains("Revisar la póliza", "No hay aseguradora");
+            review(stage.director(), "APPROVE");
+            String paper = creation.openRound(stage).item().papers().get(0).href();
+            assertThat(page(creation.chair(stage), paper)).contains("Revisar la póliza", "No hay aseguradora");
         } finally {
             activateUnchecked(trip());
         }
@@ -386,6 +412,21 @@ class RequestsTest extends ReleaseTestBase {
                 throw new UncheckedIOException(e);
             }
         }
+        return files;
+    }
+
+    /** @param step an element with the id {@code First} */
+    private static Map<String, String> tripStartingWith(String step) {
+        Map<String, String> files = trip();
+        String start = "sourceRef=\"StartEvent_Requested\"";
+        files.put(
+                MODEL,
+                files.get(MODEL)
+                        .replace(start, "sourceRef=\"First\"")
+                        .replaceAll("<bpmn:(incoming|outgoing)>.*?</bpmn:\\1>", "")
+                        .replaceFirst(
+                                "<bpmn:sequenceFlow ",
+                                step + "<bpmn:sequenceFlow id=\"ToFirst\" " + start + " targetRef=\"First\"/>$0"));
         return files;
     }
 

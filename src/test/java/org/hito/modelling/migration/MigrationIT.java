@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.ManagementService;
 import org.camunda.bpm.engine.RuntimeService;
 import org.camunda.bpm.engine.runtime.ProcessInstance;
@@ -312,6 +313,26 @@ class MigrationIT extends MigrationTestBase {
         assertThat(creation.waiting(notAsked.get(1))).containsExactly("identify-actors");
         creation.workOn(notAsked.get(0), "permit");
         assertThat(creation.waiting(notAsked.get(0))).containsExactly("identify-actors");
+    }
+
+    @Test
+    void aConditionThatFormatElevenLeftUndecidedFollowsTheCatchUpTask() {
+        List<Stage> stages = List.of(at("identify-actors"), at("identify-actors"));
+        activateUnchecked(withCheckbox(new Rewiring(withReview().step(SECOND, "permit", DIRECTOR))
+                .onlyIf("Task_permit", "${needsPermit}")
+                .files()));
+        for (Stage stage : stages) {
+            migrate(stage, "CATCH_UP");
+            storePlanAsFormatEleven(stage);
+            creation.workOn(stage, "review", data -> data.put("needsPermit", stage.equals(stages.get(0))));
+        }
+
+        assertThat(creation.waiting(stages.get(0))).containsExactlyInAnyOrder("identify-actors", "permit");
+        creation.workOn(stages.get(0), "permit");
+        for (Stage stage : stages) {
+            assertThat(creation.waiting(stage)).containsExactly("identify-actors");
+            reachesOneVote(stage);
+        }
     }
 
     @Test
@@ -645,6 +666,23 @@ class MigrationIT extends MigrationTestBase {
 
     private String dossier(Stage stage, int round) {
         return read(creation.chair(stage), path(stage) + "/dossier?phase=MOBILISATION&round=" + round);
+    }
+
+    /** That format lists only the gateways that wait for an answer. */
+    private void storePlanAsFormatEleven(Stage stage) {
+        String instance = runtime.createProcessInstanceQuery()
+                .processDefinitionKey("phase-mobilisation")
+                .variableValueEquals("initiativeId", stage.initiative().toString())
+                .singleResult()
+                .getId();
+        List<String> gateways = Stream.of(runtime.getVariable(instance, "migration.pending")
+                        .toString()
+                        .split(" "))
+                .filter(it -> !it.startsWith("Task_"))
+                .toList();
+        assertThat(gateways).hasSize(1);
+        runtime.removeVariable(instance, "migration.pending");
+        runtime.setVariable(instance, "migration.undecided", gateways.get(0));
     }
 
     private void reachesOneVote(Stage stage) {
