@@ -144,14 +144,14 @@ class InstanceMigrator {
                     .execute(instance, mapped, source, target)
                     .forEach(it -> report(Kind.TIMER_CHANGED, it, "timer"));
 
-            Replay path = replay(target, instance.latest(), moves.positions());
+            Replay path = pathInTarget(moves.positions());
             Set<FlowNode> required = new HashSet<>(inTarget(openCatchUp));
             outdated.forEach(it -> required.addAll(askAgain(it, path)));
             path.skipped().stream()
                     .filter(it -> !required.contains(it))
                     .forEach(it -> skip(it, path.isConditional(it)));
             finished.retainAll(target.from(moves.positions()));
-            finished.forEach(it -> report(Kind.TASK_ADDED, it.getId(), "asked-again"));
+            finished.forEach(this::repeat);
             List<FlowNode> starts = Stream.concat(
                             moves.restarts().stream().filter(it -> !TokenMoves.isJoin(it)),
                             refillJoins(moves, path).stream())
@@ -159,6 +159,24 @@ class InstanceMigrator {
             requireNoDecisionOnHold(moves);
             planCatchUp(path, required, openCatchUp, moves.positions());
             start(starts);
+        }
+
+        /** A review whose last answer sends work back in the new model counts as not done. */
+        private Replay pathInTarget(List<FlowNode> positions) {
+            Set<FlowNode> ahead = target.from(positions);
+            Replay path;
+            do {
+                path = replay(target, instance.latest(), positions);
+            } while (passed.removeAll(new Rejections(source, target, path, ahead).unsettled()));
+            return path;
+        }
+
+        /** The task is finished, but still ahead in the new model. */
+        private void repeat(FlowNode task) {
+            if (!state.facts(instance.id(), instance.latest()).canRepeat((UserTask) task)) {
+                block("cannot-repeat", task.getId());
+            }
+            report(Kind.TASK_ADDED, task.getId(), "asked-again");
         }
 
         /** The elements with these ids of the old model, also if their id has changed. */
@@ -310,7 +328,7 @@ class InstanceMigrator {
             if (!nodes.isEmpty()) {
                 ProcessInstanceModificationBuilder modification =
                         runtime.createProcessInstanceModification(instance.id());
-                nodes.forEach(it -> modification.startBeforeActivity(it.getId()));
+                nodes.forEach(it -> modification.startBeforeActivity(InstanceState.activityId(it)));
                 modification.execute();
             }
         }

@@ -10,8 +10,10 @@ import org.camunda.bpm.engine.impl.cmd.ActivityInstanceCancellationCmd;
 import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.camunda.bpm.engine.impl.persistence.entity.TaskEntity;
 import org.camunda.bpm.engine.runtime.ActivityInstance;
+import org.camunda.bpm.model.bpmn.instance.Activity;
 import org.camunda.bpm.model.bpmn.instance.BusinessRuleTask;
 import org.camunda.bpm.model.bpmn.instance.FlowNode;
+import org.camunda.bpm.model.bpmn.instance.MultiInstanceLoopCharacteristics;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.hito.workflow.engine.DeployedForms;
 import org.hito.workflow.task.TaskForms;
@@ -38,6 +40,14 @@ class InstanceState {
 
     FlowGraph graph(String definition) {
         return new FlowGraph(engine.getRepositoryService().getBpmnModelInstance(definition));
+    }
+
+    /** The engine's id of the whole element. Under its own id, a multi-instance task is only one of its instances. */
+    static String activityId(FlowNode node) {
+        return node instanceof Activity step
+                        && step.getLoopCharacteristics() instanceof MultiInstanceLoopCharacteristics
+                ? node.getId() + MULTI_INSTANCE
+                : node.getId();
     }
 
     List<Token> tokens(String instance) {

@@ -132,10 +132,7 @@ final class Replay {
 
     /** Whether a condition after the element reads a field of such a skipped task, or a table that follows one. */
     boolean waitsFor(FlowNode node, Predicate<FlowNode> tasks) {
-        List<String> names = FlowGraph.outgoing(node).stream()
-                .flatMap(it -> NAME.matcher(FlowGraph.condition(it)).results())
-                .map(MatchResult::group)
-                .toList();
+        List<String> names = namesReadAfter(node);
         return missing.stream()
                 .dropWhile(it -> !(it instanceof UserTask && tasks.test(it)))
                 .anyMatch(step -> names.stream()
@@ -143,5 +140,27 @@ final class Replay {
                                 ? tasks.test(task) && facts.asks(task, name)
                                 : step instanceof BusinessRuleTask rule
                                         && name.equals(rule.getCamundaResultVariable())));
+    }
+
+    /** The flows that the stored answers choose. */
+    List<SequenceFlow> chosenAt(FlowNode node) {
+        return choices.at(node);
+    }
+
+    /** The tasks on the path that can be done again, and whose fields a condition after the element reads. */
+    List<FlowNode> repeatableTasksReadBy(FlowNode node) {
+        List<String> names = namesReadAfter(node);
+        return reached.keySet().stream()
+                .filter(it -> it instanceof UserTask task
+                        && names.stream().anyMatch(name -> facts.asks(task, name))
+                        && facts.canRepeat(task))
+                .toList();
+    }
+
+    private static List<String> namesReadAfter(FlowNode node) {
+        return FlowGraph.outgoing(node).stream()
+                .flatMap(it -> NAME.matcher(FlowGraph.condition(it)).results())
+                .map(MatchResult::group)
+                .toList();
     }
 }

@@ -23,6 +23,7 @@ final class TokenMoves {
     private final FlowGraph target;
     private final Map<String, FlowNode> renamed;
     private final List<String> visited;
+    private final List<FlowNode> tokens;
     private final List<FlowNode> kept;
     private final List<FlowNode> restarts = new ArrayList<>();
 
@@ -36,6 +37,7 @@ final class TokenMoves {
         this.target = target;
         this.renamed = target.renamedSince(source);
         this.visited = visited;
+        this.tokens = source.nodes(current);
         this.kept = target.nodes(current.stream().filter(mapped::contains).toList());
         source
                 .nodes(current.stream()
@@ -100,20 +102,36 @@ final class TokenMoves {
         if (removed instanceof StartEvent && removed.getParentElement() instanceof SubProcess parent) {
             return replacement(parent, seen);
         }
+        if (isJoin(removed)) {
+            return afterFinishedBranches(removed, seen);
+        }
         // The latest arrival may belong to a loop that is removed as a whole.
         List<SequenceFlow> arrivals = removed.getIncoming().stream()
                 .sorted(Comparator.comparing(
                         it -> -visited.lastIndexOf(it.getSource().getId())))
                 .toList();
         for (SequenceFlow flow : arrivals) {
-            Optional<FlowNode> previous = target.find(flow.getSource().getId()).or(() -> renamed(flow.getSource()));
-            Optional<FlowNode> next =
-                    previous.isPresent() ? after(previous.get(), flow) : replacement(flow.getSource(), seen);
+            Optional<FlowNode> next = replacement(flow, seen);
             if (next.isPresent() || !source.loops().contains(flow)) {
                 return next;
             }
         }
         return Optional.empty();
+    }
+
+    private Optional<FlowNode> replacement(SequenceFlow arrival, Set<FlowNode> seen) {
+        FlowNode old = arrival.getSource();
+        Optional<FlowNode> previous = target.find(old.getId()).or(() -> renamed(old));
+        return previous.isPresent() ? after(previous.get(), arrival) : replacement(old, seen);
+    }
+
+    /** The furthest place that a finished branch of a removed join has come to. */
+    private Optional<FlowNode> afterFinishedBranches(FlowNode join, Set<FlowNode> seen) {
+        return join.getIncoming().stream()
+                .filter(it -> visited.contains(it.getSource().getId()))
+                .filter(it -> tokens.stream().noneMatch(token -> source.leadsTo(token, it.getSource())))
+                .flatMap(it -> replacement(it, new HashSet<>(seen)).stream())
+                .reduce((one, other) -> target.precedes(one, other) ? other : one);
     }
 
     /** A gateway decides again if the flow that it chose is gone. A removed parallel branch is dropped. */

@@ -205,14 +205,7 @@ class MigrationIT extends MigrationTestBase {
 
     @Test
     void aCorrectionShowsTheReasonAndGoesWithItsReview() {
-        GuidedEditor editor = new GuidedEditor();
-        String file = "bpmn/creation/phase-mobilisation.bpmn";
-        String review = "{name: '%s', instructions: 'Revise.', review: true, who: 'director,professional'}";
-        editor.apply("step", file, FIRST, review.formatted("Uno"))
-                .apply("step", file, "UserTask_Uno", review.formatted("Dos"));
-        Map<String, String> files = new TreeMap<>();
-        editor.files().forEach((name, content) -> files.put(name, new String(content, StandardCharsets.UTF_8)));
-        activateUnchecked(files);
+        activateUnchecked(twoReviews());
         Stage stage = at("dos");
         creation.work(stage, data -> data.put("reviewDecision2", "SEND_BACK").put("reviewReason2", "Falta la firma"));
 
@@ -221,6 +214,58 @@ class MigrationIT extends MigrationTestBase {
         activate(Map.of());
         assertThat(migrate(stage, "CATCH_UP")).contains("TASK_REMOVED UserTask_CorrectDos");
         assertThat(creation.waiting(stage)).containsExactly("assess-environment");
+    }
+
+    @Test
+    void aReviewThatSentWorkBackIsAskedAgainWhenItsReleaseReturns() {
+        activateUnchecked(twoReviews());
+        Stage first = at("uno");
+        creation.work(first, data -> data.put("reviewDecision", "SEND_BACK").put("reviewReason", "Falta"));
+        Stage second = at("dos");
+        creation.work(second, data -> data.put("reviewDecision2", "SEND_BACK").put("reviewReason2", "Falta"));
+        creation.workOn(second, "correct-dos");
+        Stage approved = at("assess-environment");
+        activate(Map.of());
+        List.of(first, second, approved).forEach(it -> migrate(it, "CATCH_UP"));
+        creation.workOn(first, "formulate-hypothesis");
+        activateUnchecked(twoReviews());
+
+        assertThat(migrate(approved, "CATCH_UP")).isEmpty();
+        assertThat(migrate(first, "CATCH_UP")).contains("STEP_SKIPPED UserTask_Uno");
+        assertThat(creation.waiting(first)).containsExactlyInAnyOrder("assess-environment", "uno");
+        assertThat(migrate(second, "CATCH_UP")).contains("STEP_SKIPPED UserTask_Dos");
+        creation.workOn(
+                second, "dos", data -> data.put("reviewDecision2", "SEND_BACK").put("reviewReason2", "Aún"));
+        creation.workOn(second, "correct-dos");
+        assertThat(creation.waiting(second)).containsExactlyInAnyOrder("assess-environment", "dos");
+        creation.workOn(
+                second, "dos", data -> data.put("reviewDecision2", "APPROVE").remove("reviewReason2"));
+        assertThat(creation.waiting(second)).containsExactly("assess-environment");
+    }
+
+    @Test
+    void aFinishedStepIsNotOpenedAgainWhenItsParallelBranchIsRemoved() {
+        activateUnchecked(new Rewiring(phase().step(SECOND, "review", DIRECTOR))
+                .parallelWithNext(SECOND)
+                .files());
+        Stage stage = at("review");
+        creation.workOn(stage, "assess-environment");
+        activate(Map.of());
+
+        assertThat(migrate(stage, "CATCH_UP")).doesNotContain("TASK_ADDED " + SECOND);
+        assertThat(creation.waiting(stage)).containsExactly("identify-actors");
+    }
+
+    @Test
+    void aFinishedStepThatCannotBeRepeatedIsNeverPutAhead() {
+        String submission = "UserTask_SubmitMilestone";
+        activateUnchecked(phase().step(submission, "review", DIRECTOR).files());
+        Stage stage = at("review");
+        activateUnchecked(new Rewiring(phase().step(submission, "review", DIRECTOR))
+                .swapWithNext(submission)
+                .files());
+
+        assertThat(changes(rehearse(stage))).containsExactly("BLOCKED " + submission);
     }
 
     @Test
@@ -432,7 +477,8 @@ class MigrationIT extends MigrationTestBase {
                 .sendBack("Task_review", "${needsPermit}", FIRST)
                 .files()));
 
-        assertThat(migrate(stage, "CATCH_UP")).containsExactly("STEP_SKIPPED Task_permit");
+        assertThat(migrate(stage, "CATCH_UP")).containsExactly("STEP_SKIPPED Task_permit", SKIPPED);
+        creation.workOn(stage, "review", data -> data.put("needsPermit", false));
         assertThat(creation.waiting(stage)).containsExactlyInAnyOrder("identify-actors", "permit");
         assertThat(taskPage(stage, "permit")).contains("El proceso cambió cuando la iniciativa ya había pasado");
     }
@@ -466,6 +512,24 @@ class MigrationIT extends MigrationTestBase {
         activate(withReview().files());
         assertThat(migrate(stage, "CATCH_UP")).containsExactly("DRAFT_KEPT Task_review");
         reachesOneVote(stage);
+    }
+
+    @Test
+    void aMultiInstanceTaskThatReplacesARemovedStepOpensAllItsInstances() {
+        activateUnchecked(
+                phase().step("UserTask_AnswerRemarks", "pause", DIRECTOR).files());
+        Stage stage = creation.registered();
+        creation.workUntilNothingWaits(stage);
+        creation.council(stage, Vote.RETURN);
+        creation.work(
+                stage,
+                data -> data.putArray("reopen").add("formulate-hypothesis").add("assess-environment"));
+        activate(Map.of());
+
+        assertThat(migrate(stage, "CATCH_UP")).contains("TASK_REMOVED Task_pause");
+        assertThat(creation.open(stage)).hasSize(2);
+        creation.workUntilNothingWaits(stage);
+        assertThat(creation.openRound(stage).item().phase()).isEqualTo(Phase.MOBILISATION);
     }
 
     @Test
@@ -683,6 +747,18 @@ class MigrationIT extends MigrationTestBase {
         assertThat(gateways).hasSize(1);
         runtime.removeVariable(instance, "migration.pending");
         runtime.setVariable(instance, "migration.undecided", gateways.get(0));
+    }
+
+    /** The first sends the hypothesis back, and the second opens a correction. */
+    private static Map<String, String> twoReviews() {
+        GuidedEditor editor = new GuidedEditor();
+        String file = "bpmn/creation/phase-mobilisation.bpmn";
+        String review = "{name: '%s', instructions: 'Revise.', review: true, who: 'director,professional'}";
+        editor.apply("step", file, FIRST, review.formatted("Uno"))
+                .apply("step", file, "UserTask_Uno", review.formatted("Dos"));
+        Map<String, String> files = new TreeMap<>();
+        editor.files().forEach((name, content) -> files.put(name, new String(content, StandardCharsets.UTF_8)));
+        return files;
     }
 
     private void reachesOneVote(Stage stage) {
