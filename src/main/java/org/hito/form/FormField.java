@@ -131,7 +131,7 @@ public record FormField(
     }
 
     /** The currency of an amount where the form itself says it. */
-    Optional<String> currency() {
+    public Optional<String> currency() {
         return Optional.ofNullable(properties.get(CURRENCY))
                 .filter(it -> CODE.matcher(it).matches());
     }

@@ -182,6 +182,13 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
+    /** The same form with a number that takes so many decimals. */
+    public FormSchema withDecimals(String path, int decimals) {
+        ObjectNode copy = json();
+        component(copy, path).put("decimalDigits", decimals);
+        return new FormSchema(module, copy);
+    }
+
     /** The same form with a field that is hidden while the condition holds. */
     public FormSchema hiding(String path, String condition) {
         ObjectNode copy = json();

@@ -1,5 +1,6 @@
 package org.hito.modelling.editor;
 
+import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ import tools.jackson.databind.JsonNode;
 class AnswerConditions {
 
     /** @param expression without the surrounding {@code ${}}; it ends with an operator if it needs a number */
-    record Offer(String expression, Wording question, Wording answer) {
+    record Offer(String expression, FormField field, Wording question, Wording answer) {
 
         String label() {
             Locale locale = LocaleContextHolder.getLocale();
@@ -32,11 +33,12 @@ class AnswerConditions {
         }
 
         StepInsertion.Condition complete(JsonNode limit) {
-            String number = needsNumber()
-                    ? " " + limit.decimalValue().stripTrailingZeros().toPlainString()
-                    : "";
+            if (!needsNumber()) {
+                return new StepInsertion.Condition(expression, question, answer);
+            }
+            BigDecimal number = limit.decimalValue().stripTrailingZeros();
             return new StepInsertion.Condition(
-                    expression + number, question, new Wording(answer.spanish() + number, answer.english() + number));
+                    expression + " " + number.toPlainString(), question, answer.followedBy(number));
         }
     }
 
@@ -131,16 +133,19 @@ class AnswerConditions {
         return switch (answer.kind()) {
             case BOOLEAN ->
                 answer.values().contains(false)
-                        ? List.of(new Offer(name, question, Wording.YES), new Offer("!" + name, question, Wording.NO))
+                        ? List.of(
+                                new Offer(name, field, question, Wording.YES),
+                                new Offer("!" + name, field, question, Wording.NO))
                         : List.of();
             case NUMBER ->
                 List.of(
-                        new Offer(name + " >=", question, Wording.same("≥")),
-                        new Offer(name + " <=", question, Wording.same("≤")));
+                        new Offer(name + " >=", field, question, Wording.same("≥")),
+                        new Offer(name + " <=", field, question, Wording.same("≤")));
             case CHOICE ->
                 field.options().stream()
                         .map(it -> new Offer(
                                 name + " == '" + it.value() + "'",
+                                field,
                                 question,
                                 new Wording(it.label(), english.getOrDefault(textKey + "." + it.value(), ""))))
                         .toList();

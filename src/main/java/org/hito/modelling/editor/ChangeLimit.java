@@ -1,14 +1,14 @@
 package org.hito.modelling.editor;
 
 import java.math.BigDecimal;
-import java.text.DecimalFormat;
-import java.text.DecimalFormatSymbols;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.hito.form.FormSchema;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
@@ -49,9 +49,7 @@ class ChangeLimit implements GuidedChange {
             Matcher limit = LIMIT.matcher(ProcessGraph.condition(flow));
             if (file.isOwn() && limit.matches()) {
                 Locale locale = LocaleContextHolder.getLocale();
-                conditions.all(file).stream()
-                        .filter(it -> it.expression().equals(limit.group(1) + " >="))
-                        .findFirst()
+                compared(file, limit)
                         .ifPresent(it -> items.add(new Item(
                                 ModelXml.id(flow),
                                 it.question().in(locale) + " "
@@ -65,14 +63,21 @@ class ChangeLimit implements GuidedChange {
 
     @Override
     public Prompt prompt(DraftFile file, String flow) {
+        MatchResult limit = limit(texts.graph(file).node(flow));
+        BigDecimal current = new BigDecimal(limit.group(3));
+        FormSchema form = ChangeThreshold.form(texts, current).without("rules");
         return new Prompt(
-                texts.editorForm("threshold").without("rules"),
-                JsonNodeFactory.instance
-                        .objectNode()
-                        .put(
-                                "value",
-                                new BigDecimal(
-                                        limit(texts.graph(file).node(flow)).group(3))));
+                compared(file, limit)
+                        .flatMap(it -> it.field().currency())
+                        .map(form::inUnit)
+                        .orElse(form),
+                JsonNodeFactory.instance.objectNode().put("value", current));
+    }
+
+    private Optional<AnswerConditions.Offer> compared(DraftFile file, MatchResult limit) {
+        return conditions.all(file).stream()
+                .filter(it -> it.expression().equals(limit.group(1) + " >="))
+                .findFirst();
     }
 
     @Override
@@ -92,12 +97,8 @@ class ChangeLimit implements GuidedChange {
     }
 
     private static Wording label(String operator, BigDecimal number) {
-        String sign = operator.replace(">=", "≥").replace("<=", "≤") + " ";
-        return new Wording(sign + format(number, Locale.forLanguageTag("es")), sign + format(number, Locale.ENGLISH));
-    }
-
-    private static String format(BigDecimal number, Locale locale) {
-        return new DecimalFormat("#,##0.######", DecimalFormatSymbols.getInstance(locale)).format(number);
+        String sign = operator.replace(">=", "≥").replace("<=", "≤");
+        return Wording.same(sign).followedBy(number);
     }
 
     private static MatchResult limit(Element flow) {

@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.hito.council.item.Item;
+import org.hito.form.FormSchema;
 import org.hito.form.FormTexts;
 import org.hito.platform.NotFound;
 import org.springframework.core.annotation.Order;
@@ -75,7 +76,13 @@ class ChangeThreshold implements GuidedChange {
                 JsonNodeFactory.instance.objectNode().put("value", cells.get(0).number());
         ArrayNode rules = initial.putArray("rules");
         cells.forEach(it -> rules.addObject().put("description", ModelXml.text(it.rule(), "description")));
-        return new Prompt(texts.editorForm("threshold"), initial);
+        return new Prompt(form(texts, cells.get(0).number()), initial);
+    }
+
+    /** It takes three decimals only if the current number has them, so that 500.000 is half a million. */
+    static FormSchema form(DraftTexts texts, BigDecimal current) {
+        return texts.editorForm("threshold")
+                .withDecimals("value", Math.max(2, current.stripTrailingZeros().scale()));
     }
 
     @Override

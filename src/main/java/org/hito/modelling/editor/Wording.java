@@ -1,5 +1,8 @@
 package org.hito.modelling.editor;
 
+import java.math.BigDecimal;
+import java.text.DecimalFormat;
+import java.text.DecimalFormatSymbols;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -19,6 +22,17 @@ record Wording(String spanish, String english) {
     static Wording of(JsonNode answers, String key) {
         return new Wording(
                 answers.path(key).asString(""), answers.path(key + "English").asString(""));
+    }
+
+    /** Adds a space and the number, as each language writes it. */
+    Wording followedBy(BigDecimal number) {
+        return new Wording(
+                spanish + " " + format(number, Locale.forLanguageTag("es")),
+                english + " " + format(number, Locale.ENGLISH));
+    }
+
+    private static String format(BigDecimal number, Locale locale) {
+        return new DecimalFormat("#,##0.######", DecimalFormatSymbols.getInstance(locale)).format(number);
     }
 
     /** Pairs the lines of both languages. Blank and repeated lines do not count. */

@@ -129,12 +129,16 @@ class GuidedChangesIT extends ReleaseTestBase {
                         "who=@" + as.view("professional").username(),
                         "dueDays=5",
                         "condition=costoTotal >=",
-                        "limit=1000"),
+                        "limit=500.000"),
                 302);
 
         assertThat(releases.problems(draft)).isEmpty();
         assertThat(text(PROCESS))
-                .contains("${costoTotal &gt;= 1000}", "camunda:dueDate=\"P5D\"", "camunda:assignee=\"professional\"");
+                .contains(
+                        "${costoTotal &gt;= 500000}",
+                        "≥ 500.000",
+                        "camunda:dueDate=\"P5D\"",
+                        "camunda:assignee=\"professional\"");
         assertThat(send(get("/preview", PROCESS).param("element", "UserTask_RevisarCostos"), 200))
                 .contains("Revisar costos", "Indique el costo.", "costoTotal2");
         assertThat(conditions.after(file(PROCESS), "UserTask_MapCluster"))
@@ -168,7 +172,10 @@ class GuidedChangesIT extends ReleaseTestBase {
 
         guided(startForm, "", "new-question", "label=Clase", "type=LIST", "options=Feria\nCongreso");
         guided(request, "", "starters", "starters=director");
-        guided(request, "Flow_ToVote", "limit", "value=7");
+        guided(request, "Flow_ToVote", "limit", "value=800.000");
+        assertThat(text(request)).contains("${amount &gt; 800000}");
+        guided(request, "Flow_ToVote", "limit", "value=$ 8 millones");
+        assertThat(text(request)).contains("${amount &gt; 8000000}");
         guided(
                 request,
                 "UserTask_Review",
