@@ -147,11 +147,11 @@ public class ProcessPerformance {
         List<Branch> all = definitions.stream()
                 .flatMap(it -> branches.of(it.id()).stream())
                 .toList();
-        List<Passages> passages = statistics.passages(process, scope.runs(), all);
+        List<Passages> passages = statistics.passages(process, scope.runs(), all, this::answerKey);
         Set<List<String>> listed = new HashSet<>();
         List<PathMetrics> paths = new ArrayList<>();
         for (Branch branch : all) {
-            if (listed.add(List.of(branch.source(), branch.flow()))) {
+            if (listed.add(List.of(branch.source(), answerKey(branch)))) {
                 PathMetrics path = path(branch, question(branch, all), passages, scope.disclosure());
                 if (branch.definition().equals(definitions.get(0).id()) || path.cases() != null && path.cases() > 0) {
                     paths.add(path);
@@ -159,6 +159,20 @@ public class ProcessPerformance {
             }
         }
         return paths;
+    }
+
+    /** A named path is the same in all releases that give it this name. Its arrow may move, and a new limit is a new path. */
+    private String answerKey(Branch branch) {
+        String answer = answer(branch);
+        boolean ambiguous = branches.of(branch.definition()).stream()
+                .anyMatch(it -> it.source().equals(branch.source())
+                        && !it.equals(branch)
+                        && answer(it).equals(answer));
+        return ambiguous || branch.labels().contains(branch.target()) ? branch.flow() : answer;
+    }
+
+    private String answer(Branch branch) {
+        return branch.labels().stream().map(it -> label(branch, it)).collect(Collectors.joining(" / "));
     }
 
     /** Gateways with the same name are told apart by the step before them. */
@@ -181,12 +195,12 @@ public class ProcessPerformance {
                 .filter(it -> it.source().equals(branch.source()))
                 .forEach(it -> byFlow.put(it.flow(), it.count()));
         Count total = Objects.requireNonNullElse(byFlow.remove(null), Count.NONE);
-        Count taken = byFlow.getOrDefault(branch.flow(), Count.NONE);
+        Count taken = byFlow.getOrDefault(answerKey(branch), Count.NONE);
         boolean shown = disclosure.showsChoice(List.copyOf(byFlow.values()));
         return new PathMetrics(
                 branch.flow(),
                 question,
-                branch.labels().stream().map(it -> label(branch, it)).collect(Collectors.joining(" / ")),
+                answer(branch),
                 shown ? disclosure.cases(taken) : null,
                 shown ? disclosure.percent(taken.cases(), total) : null);
     }

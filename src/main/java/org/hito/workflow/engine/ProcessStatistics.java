@@ -135,11 +135,12 @@ public class ProcessStatistics {
                 .list();
     }
 
-    public List<Passages> passages(String process, Runs runs, List<Branch> branches) {
+    /** @param flowKey is equal for the branches of one source that are counted together */
+    public List<Passages> passages(String process, Runs runs, List<Branch> branches, Function<Branch, String> flowKey) {
         return statement(PASSAGES, process, runs)
                 .param("branchDefinitions", column(branches, Branch::definition))
                 .param("sources", column(branches, Branch::source))
-                .param("flows", column(branches, Branch::flow))
+                .param("flows", column(branches, flowKey))
                 .param("targets", column(branches, Branch::target))
                 .query((row, n) -> new Passages(row.getString("source"), row.getString("flow"), count(row)))
                 .list();

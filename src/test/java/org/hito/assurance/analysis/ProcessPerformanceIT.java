@@ -5,6 +5,7 @@ import static org.springframework.test.web.servlet.request.MockMvcRequestBuilder
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -134,6 +135,31 @@ class ProcessPerformanceIT extends ReleaseTestBase {
                         .asInt())
                 .isOne();
         assertThat(page(stage.director(), both)).contains("Revisión jurídica", "No existe en esta versión");
+    }
+
+    @Test
+    void aNamedPathIsCountedAcrossReleasesUntilItsNameChanges() {
+        activateUnchecked(withPath("First", "Con permiso"));
+        answered(true, 0);
+        activateUnchecked(withPath("Second", "Con permiso"));
+        answered(true, 0);
+        activateUnchecked(withPath("Second", "Con licencia"));
+        answered(true, 0);
+
+        assertThat(read(creation.person("auditor", "AUDITOR"), "")
+                        .path("metrics")
+                        .path("paths")
+                        .valueStream()
+                        .map(it -> it.path("name").asString() + " " + it.path("cases"))
+                        .filter(it -> it.startsWith("Con ")))
+                .containsExactly("Con licencia 1", "Con permiso 2");
+    }
+
+    private static Map<String, String> withPath(String id, String name) {
+        Map<String, String> files = new HashMap<>(asking("exclusiveGateway", "needsPermit"));
+        files.replaceAll((file, text) -> text.replaceFirst(" id=." + EXTRA + ".", "$0 name='" + name + "'")
+                .replace(EXTRA, id));
+        return files;
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.hito.assurance.analysis.web;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,8 +117,11 @@ class PerformancePages {
     private List<DiagramNote> notes(ReleaseMetrics metrics) {
         Stream<DiagramNote> steps = metrics.steps().stream()
                 .map(it -> note(it.element(), text(it), isMostlyLate(it) ? "is-late" : "is-passed"));
-        Stream<DiagramNote> paths =
-                metrics.paths().stream().map(it -> note(it.flow(), percent(it.percent()), "is-path"));
+        // The paths of the drawn release come first. An earlier release may have used the same arrow for another one.
+        Set<String> flows = new HashSet<>();
+        Stream<DiagramNote> paths = metrics.paths().stream()
+                .filter(it -> flows.add(it.flow()))
+                .map(it -> note(it.flow(), percent(it.percent()), "is-path"));
         return Stream.concat(steps, paths).filter(it -> !it.text().isEmpty()).toList();
     }
 
