@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.hito.initiative.InitiativeClosed;
 import org.hito.initiative.InitiativeHeld;
 import org.hito.initiative.InitiativeResumed;
@@ -14,6 +15,7 @@ import org.hito.workflow.engine.Processes;
 import org.hito.workflow.engine.StartableProcess;
 import org.hito.workflow.region.TaskAssignment;
 import org.hito.workflow.task.FormEntries;
+import org.hito.workflow.task.Notices;
 import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.TaskSubmitted;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,7 @@ class RequestLife {
     private final Models models;
     private final FormEntries entries;
     private final DeployedForms forms;
+    private final Notices notices;
     private final Clock clock;
 
     RequestLife(
@@ -42,6 +45,7 @@ class RequestLife {
             Models models,
             FormEntries entries,
             DeployedForms forms,
+            Notices notices,
             Clock clock) {
         this.table = table;
         this.votes = votes;
@@ -49,6 +53,7 @@ class RequestLife {
         this.models = models;
         this.entries = entries;
         this.forms = forms;
+        this.notices = notices;
         this.clock = clock;
     }
 
@@ -67,6 +72,17 @@ class RequestLife {
             if (table.end(request.id(), end, outcome, now())) {
                 // Another branch may have ended the process while the council was still voting.
                 votes.withdraw(request, outcome);
+                notices.put(
+                        List.of(Notices.key("person", request.requester())),
+                        "request.ended",
+                        Map.of(
+                                "reference",
+                                request.reference(),
+                                "outcome",
+                                outcome,
+                                "path",
+                                "/requests/" + request.id()),
+                        request.initiative());
             }
         });
     }

@@ -87,6 +87,8 @@ class RequestsTest extends ReleaseTestBase {
         JsonNode ended = read(professional, "/api" + path);
         assertThat(ended.path("status").asString()).isEqualTo("ENDED");
         assertThat(ended.path("outcome").asString()).isEqualTo("Aprobado");
+        assertThat(page(professional, "/inbox"))
+                .contains("Su solicitud " + started.path("reference").asString() + " terminó. Aprobado");
         assertThat(ended.path("subject").asString()).isEqualTo("Feria con agenda");
         assertThat(page(professional, path)).contains("Aprobado", "data-diagram", "Feria con agenda");
         send(409, professional, "/api" + path + "/cancel", Map.of("grounds", "Ya no"));
