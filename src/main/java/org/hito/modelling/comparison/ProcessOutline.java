@@ -158,7 +158,10 @@ final class ProcessOutline {
                         .map(String::strip)
                         .map(it -> wording.textOr(
                                 "role." + it,
-                                wording.messageOr("analysis.done-by." + it, wording.text("own-group", it))))
+                                wording.messageOr(
+                                        "analysis.done-by." + it,
+                                        wording.text(
+                                                "own-group", wording.groups().apply(it)))))
                         .collect(Collectors.joining(", "));
             case "camunda.formRef" -> wording.quote(formTitles.getOrDefault(value, value));
             case "camunda.decisionRef" -> wording.quote(wording.messageOr("DecisionTable." + value, value));

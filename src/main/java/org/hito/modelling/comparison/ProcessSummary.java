@@ -209,6 +209,7 @@ final class ProcessSummary {
 
     private Optional<String> position(ProcessOutline process, List<Link> links, String step) {
         String node = step;
+        boolean joined = false;
         for (Set<String> seen = new HashSet<>();
                 seen.add(node) && !into(links, node).isEmpty(); ) {
             node = into(links, node).stream()
@@ -217,8 +218,10 @@ final class ProcessSummary {
                             it -> !process.type(it).endsWith("Gateway") && isAccessory(process, links, it)))
                     .orElseThrow();
             if (!process.type(node).endsWith("Gateway")) {
-                return Optional.of(wording.text("position.after", process.reference(node)));
+                return Optional.of(
+                        wording.text(joined ? "position.after-join" : "position.after", process.reference(node)));
             }
+            joined |= into(links, node).size() > 1;
         }
         return Optional.empty();
     }

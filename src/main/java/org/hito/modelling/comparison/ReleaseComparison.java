@@ -4,11 +4,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import org.hito.form.FormOption;
 import org.hito.modelling.release.ActivationWarnings;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.web.AllTexts;
+import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.RegionModels;
 import org.jspecify.annotations.Nullable;
@@ -24,14 +27,16 @@ public class ReleaseComparison implements ActivationWarnings {
 
     private final ModelReleases releases;
     private final AllTexts messages;
+    private final Assignees assignees;
 
     /** Finding a release's English texts parses all its models. */
     private final ConcurrentLruCache<ModelRelease, Map<String, String>> english =
             new ConcurrentLruCache<>(CACHED_TRANSLATIONS, this::readEnglish);
 
-    ReleaseComparison(ModelReleases releases, AllTexts messages) {
+    ReleaseComparison(ModelReleases releases, AllTexts messages, Assignees assignees) {
         this.releases = releases;
         this.messages = messages;
+        this.assignees = assignees;
     }
 
     /** A pending release is compared with the active one, which it would replace. Null stands for the standard files. */
@@ -106,8 +111,22 @@ public class ReleaseComparison implements ActivationWarnings {
         return new FileSet(
                 release == null ? ShippedModels.files() : releases.allFiles(release.id()),
                 new Wording(
-                        messages, language, key -> language.getLanguage().equals("en") ? english(release, key) : null));
+                        messages,
+                        language,
+                        key -> language.getLanguage().equals("en") ? english(release, key) : null,
+                        this::groupName));
     }
+
+    /** The key stands in for a group that does not exist. */
+    private String groupName(String key) {
+        return ReadOnce.read(new Groups(), assignees::groups).stream()
+                .filter(it -> it.value().equals(key))
+                .map(FormOption::label)
+                .findFirst()
+                .orElse(key);
+    }
+
+    private record Groups() {}
 
     private @Nullable ModelRelease base(ModelRelease release) {
         UUID base = release.base();

@@ -3,6 +3,7 @@ package org.hito.modelling.comparison;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
@@ -10,8 +11,13 @@ import org.springframework.context.MessageSource;
  * The texts of a comparison in one language.
  *
  * @param translations gives the translation of a model's or form's text by its key, or null
+ * @param groups gives the name of a group of the chamber by its key
  */
-record Wording(MessageSource messages, Locale language, Function<String, @Nullable String> translations) {
+record Wording(
+        MessageSource messages,
+        Locale language,
+        Function<String, @Nullable String> translations,
+        UnaryOperator<String> groups) {
 
     private static final String PREFIX = "model-changes.";
 

@@ -191,7 +191,7 @@ class FileSetTest {
         messages.setBasenames("i18n/model-changes", "i18n/analysis");
         messages.setDefaultEncoding(UTF_8.name());
         messages.setFallbackToSystemLocale(false);
-        return new Wording(messages, language, key -> null);
+        return new Wording(messages, language, key -> null, key -> key);
     }
 
     static List<String> lines(FileChanges file) {
