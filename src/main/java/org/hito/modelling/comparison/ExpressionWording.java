@@ -1,5 +1,6 @@
 package org.hito.modelling.comparison;
 
+import java.text.NumberFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,8 @@ final class ExpressionWording {
     private static final Pattern TOKEN = Pattern.compile("'[^']*'|\"[^\"]*\"|[\\p{L}\\w.]+|[<>=!]=|&&|\\|\\||\\S");
 
     private static final Pattern THRESHOLD = Pattern.compile("([<>]=?)\\s*(-?[\\d.]+)");
+
+    private static final Pattern LARGE_NUMBER = Pattern.compile("\\d{5,18}");
 
     private static final Pattern DURATION = Pattern.compile("P(?:(\\d{1,6})([DWMY])|T(\\d{1,6})([HM]))");
 
@@ -42,11 +45,17 @@ final class ExpressionWording {
                 String constant = token.substring(1, token.length() - 1);
                 words.add(wording.quote(labels.getOrDefault(question + "." + constant, constant)));
             } else {
-                words.add(wording.textOr("operator." + OPERATORS.getOrDefault(token, token), wording.value(token)));
+                words.add(wording.textOr("operator." + OPERATORS.getOrDefault(token, token), constant(token)));
             }
         }
         String text = String.join(" ", words).replace("( ", "(").replace(" )", ")");
         return words.size() == 1 ? wording.text("is-true", text) : text;
+    }
+
+    private String constant(String token) {
+        return LARGE_NUMBER.matcher(token).matches()
+                ? NumberFormat.getIntegerInstance(wording.language()).format(Long.parseLong(token))
+                : wording.value(token);
     }
 
     String cell(String cell) {

@@ -84,9 +84,10 @@ final class StepInsertion {
         Stream.of(branch.entry(), split, branch.taken()).forEach(router::label);
     }
 
-    /** The new flow takes over the condition of the old one. */
+    /** The new flow takes over the condition of the old one, and its turn among the conditions of a gateway. */
     private Element enter(Element previous, Element node) {
         Element entry = graph.connect(previous, node);
+        onward.getParentNode().insertBefore(entry, onward);
         if (!ProcessGraph.condition(onward).isEmpty()) {
             graph.setCondition(entry, ProcessGraph.condition(onward), graph.name(onward));
             graph.clearCondition(onward);

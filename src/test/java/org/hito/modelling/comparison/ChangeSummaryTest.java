@@ -80,9 +80,28 @@ class ChangeSummaryTest {
                 "{name: 'Viaje', starters: ['professional'], review: 'NEVER', vote: 'ABOVE', voteLimit: 9000}");
         base = editor.files();
 
-        editor.apply("limit", request, "Flow_ToVote", "{value: 8000}");
+        editor.apply("limit", request, "Flow_ToVote", "{value: 8000000}");
 
-        assertThat(summary()).singleElement().asString().contains("is more than 8000");
+        assertThat(summary()).singleElement().asString().contains("is more than 8,000,000");
+    }
+
+    @Test
+    void aStepAfterAReviewOrAJoinOfARequestIsOneEntry() {
+        String request = editor.createRequest(
+                "{name: 'Viaje', starters: ['professional'], who: 'director', review: 'ALWAYS', vote: 'ABOVE', voteLimit: 9}");
+        SortedMap<String, byte[]> start = editor.files();
+        base = start;
+
+        editor.apply("step", request, "UserTask_Review", REVIEW);
+        assertThat(summary()).singleElement().asString().contains("ADDED Step “Visar”");
+
+        base = editor.files();
+        editor.apply("remove", request, "UserTask_Visar", "{}");
+        assertThat(summary()).containsExactly("REMOVED Step “Visar”");
+
+        base = start;
+        editor.reset(start).apply("step", request, "Gateway_AfterVote", COSTS);
+        assertThat(summary()).singleElement().asString().contains("joins the others");
     }
 
     @Test
