@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.form.FormOption;
 import org.hito.modelling.release.ActivationWarnings;
 import org.hito.modelling.release.ModelRelease;
@@ -74,15 +75,7 @@ public class ReleaseComparison implements ActivationWarnings {
             Wording wording = files(release).wording();
             return undoneBy(release).stream()
                     .flatMap(file -> file.changes().stream()
-                            .map(it -> new ReleaseWarning(
-                                    file.file(),
-                                    it.element(),
-                                    wording.text(
-                                            it.element().isEmpty() && it.status() != FileChanges.Status.CHANGED
-                                                    ? "undone.file." + it.status()
-                                                    : "undone." + it.status(),
-                                            it.title(),
-                                            file.title()))))
+                            .map(it -> new ReleaseWarning(file.file(), it.element(), loss(file, it, wording))))
                     .toList();
         }
         FileSet after = files(release);
@@ -93,6 +86,18 @@ public class ReleaseComparison implements ActivationWarnings {
         FileSet before = files(active);
         return new OutdatedTexts(before, after, key -> english(active, key), key -> english(release, key))
                 .warnings(after.changesSince(before));
+    }
+
+    /** Names the change that going back undoes, and the values that return. */
+    private static String loss(FileChanges file, FileChanges.Change change, Wording wording) {
+        boolean wholeFile = change.element().isEmpty() && change.status() != FileChanges.Status.CHANGED;
+        String loss =
+                wording.text((wholeFile ? "undone.file." : "undone.") + change.status(), change.title(), file.title());
+        String earlier = change.details().stream()
+                .filter(it -> it.before() != null)
+                .map(it -> (it.label() + ": " + it.before()).replace("\n", "; "))
+                .collect(Collectors.joining("; "));
+        return earlier.isEmpty() ? loss : loss + " " + wording.text("undone.earlier", earlier);
     }
 
     @Override

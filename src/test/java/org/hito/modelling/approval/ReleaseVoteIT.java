@@ -250,7 +250,7 @@ class ReleaseVoteIT extends ReleaseTestBase {
         String loss = "Going back undoes the change to Step “Acordar la visión”";
 
         assertThat(read(admin, standard.path()).at("/warnings/0/message").asString())
-                .contains("Al volver", "Acordar la visión");
+                .contains("Al volver", "Acordar la visión", "lo anterior (Nombre: Definir la visión)");
         assertThat(page(admin, standard.path())).contains(loss);
         assertThat(mvc.perform(post(standard.path() + "/activate")
                                 .header("Accept-Language", "en")
