@@ -10,7 +10,6 @@ import org.hito.modelling.release.ActivationWarnings;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
 import org.hito.modelling.release.ReleaseStatus;
-import org.hito.platform.ReadOnce;
 import org.hito.platform.web.AllTexts;
 import org.hito.workflow.assignment.Assignees;
 import org.hito.workflow.engine.ShippedModels;
@@ -124,14 +123,12 @@ public class ReleaseComparison implements ActivationWarnings {
 
     /** The key stands in for a group that does not exist. */
     private String groupName(String key) {
-        return ReadOnce.read(new Groups(), assignees::groups).stream()
+        return assignees.groups().stream()
                 .filter(it -> it.value().equals(key))
                 .map(FormOption::label)
                 .findFirst()
                 .orElse(key);
     }
-
-    private record Groups() {}
 
     private @Nullable ModelRelease base(ModelRelease release) {
         UUID base = release.base();
