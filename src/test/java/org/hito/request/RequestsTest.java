@@ -352,8 +352,8 @@ class RequestsTest extends ReleaseTestBase {
             assertThat(page(stage.director(), "/tasks/" + taskId(stage.director(), "review-trip")))
                     .contains("Revisar la póliza", "No hay aseguradora");
             review(stage.director(), "APPROVE");
-            String paper = creation.openRound(stage).item().papers().get(0).href();
-            assertThat(page(creation.chair(stage), paper)).contains("Revisar la póliza", "No hay aseguradora");
+            String document = creation.openRound(stage).item().papers().get(0).href();
+            assertThat(page(creation.chair(stage), document)).contains("Revisar la póliza", "No hay aseguradora");
         } finally {
             activateUnchecked(trip());
         }

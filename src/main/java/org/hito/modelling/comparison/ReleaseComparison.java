@@ -121,7 +121,7 @@ public class ReleaseComparison implements ActivationWarnings {
                         this::groupName));
     }
 
-    /** The key stands in for a group that does not exist. */
+    /** Returns the key itself if no group has it. */
     private String groupName(String key) {
         return assignees.groups().stream()
                 .filter(it -> it.value().equals(key))

@@ -84,7 +84,7 @@ final class StepInsertion {
         Stream.of(branch.entry(), split, branch.taken()).forEach(router::label);
     }
 
-    /** The new flow takes over the condition of the old one, and its turn among the conditions of a gateway. */
+    /** The new flow takes over the condition of the old one, and its position in the order of evaluation. */
     private Element enter(Element previous, Element node) {
         Element entry = graph.connect(previous, node);
         onward.getParentNode().insertBefore(entry, onward);
