@@ -13,6 +13,7 @@ import "./frame.js";
 import "./grid.js";
 import "./list.js";
 import "./names.js";
+import "./page-parts.js";
 import "./passkey.js";
 import "./pictures.js";
 import "./refresh.js";

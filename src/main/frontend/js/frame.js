@@ -1,5 +1,5 @@
-// On a phone the tabs are wider than the page: the one that is open is brought into view.
-for (const tabs of document.querySelectorAll(".tabs")) {
+// On a phone, tabs and menus can be wider than the page. Scrolls the current link into view.
+for (const tabs of document.querySelectorAll(".tabs, #page > .sub-menu")) {
   const open = tabs.querySelector("[aria-current]");
   if (open) {
     tabs.scrollLeft = open.offsetLeft - (tabs.clientWidth - open.offsetWidth) / 2;

@@ -1,5 +1,9 @@
 // Adds "select all" to lists with bulk actions, and enables their buttons only when a row is selected.
-for (const all of document.querySelectorAll("[data-select-all]")) {
+const enhanceAll = () => document.querySelectorAll("[data-select-all][hidden]").forEach(enhance);
+document.addEventListener("htmx:load", enhanceAll);
+enhanceAll();
+
+function enhance(all) {
   const form = document.getElementById(all.dataset.selectAll);
   const boxes = [...form.elements].filter((it) => it.type === "checkbox");
   const update = () => {
@@ -16,11 +20,4 @@ for (const all of document.querySelectorAll("[data-select-all]")) {
   window.addEventListener("pageshow", update);
   all.hidden = false;
   update();
-}
-
-// On a phone, the menu above a list is one row that scrolls. Not every browser supports scroll-initial-target.
-const menu = document.querySelector("#page > .sub-menu");
-const current = menu?.querySelector("[aria-current]");
-if (current && menu.scrollWidth > menu.clientWidth) {
-  menu.scrollLeft += current.getBoundingClientRect().left - menu.getBoundingClientRect().left - menu.clientWidth / 3;
 }

@@ -24,7 +24,7 @@ public class InitiativeFrames {
     private final LastDays lastDays;
     private final ClosedDossiers closedDossiers;
     private final EndDecided endDecided;
-    private final SingletonSupplier<List<SectionPage>> pages;
+    private final SingletonSupplier<List<Destination>> pages;
 
     InitiativeFrames(
             InitiativeAccess access,
@@ -33,7 +33,7 @@ public class InitiativeFrames {
             LastDays lastDays,
             ClosedDossiers closedDossiers,
             EndDecided endDecided,
-            ObjectProvider<SectionPage> pages) {
+            ObjectProvider<Destination> pages) {
         this.access = access;
         this.people = people;
         this.moments = moments;

@@ -2,65 +2,125 @@ package org.hito.initiative;
 
 import java.net.URI;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The sections and pages of an initiative that one reader may open. A page's condition may query the database, so it is
- * evaluated only if its link is needed.
+ * The sections, pages and parts of an initiative that one reader may open. A condition may query the database, so it is
+ * evaluated at most once, and only if its link is needed.
  */
 public final class InitiativeMenu {
 
     /** @param label message key */
     public record Link(String url, String label, boolean current) {}
 
-    private final List<SectionPage> declared;
-    private final SectionPage.Reader reader;
+    private record Location(SectionPage page, Destination open) {}
 
-    InitiativeMenu(List<SectionPage> declared, SectionPage.Reader reader) {
-        this.declared = declared;
+    private final List<Destination> declared;
+    private final SectionPage.Reader reader;
+    private final Map<Destination, Boolean> visibility = new IdentityHashMap<>();
+
+    InitiativeMenu(List<Destination> declared, SectionPage.Reader reader) {
+        this.declared = declared.stream()
+                .sorted(Comparator.comparingInt(Destination::order))
+                .toList();
         this.reader = reader;
     }
 
     /** One link per section, to the first page that the reader may open. */
     public List<Link> sections(String path) {
-        InitiativeSection current = pageAt(path).map(SectionPage::section).orElse(null);
+        InitiativeSection current = locate(path).map(it -> it.page().section()).orElse(null);
         return Stream.of(InitiativeSection.values())
-                .flatMap(section -> visible(section).findFirst().stream())
-                .map(page -> new Link(url(page), "InitiativeSection." + page.section(), page.section() == current))
+                .flatMap(section -> pagesOf(section).flatMap(page -> entry(page).stream()).findFirst().stream()
+                        .map(first -> new Link(url(first), "InitiativeSection." + section, section == current)))
                 .toList();
     }
 
     /** The pages of the section that contains this path. */
     public List<Link> pages(String path) {
-        return pageAt(path).stream()
-                .flatMap(current ->
-                        visible(current.section()).map(page -> new Link(url(page), page.label(), page.equals(current))))
+        return locate(path).stream()
+                .flatMap(here -> pagesOf(here.page().section())
+                        .flatMap(page -> entry(page).map(it -> link(it, page.equals(here.page()))).stream()))
                 .toList();
     }
 
-    private Stream<SectionPage> visible(InitiativeSection section) {
-        return declared.stream()
-                .filter(page -> page.section() == section)
-                .sorted(Comparator.comparingInt(SectionPage::order))
-                .filter(page -> page.condition().test(reader));
+    /** The rest of the page at this path: its main content and its parts, except the one that is open. */
+    public List<Link> folded(String path) {
+        return locate(path).stream()
+                .flatMap(here -> contents(here.page()).filter(it -> !it.equals(here.open())))
+                .filter(this::isVisible)
+                .map(it -> link(it, false))
+                .toList();
     }
 
-    private Optional<SectionPage> pageAt(String path) {
-        return declared.stream()
-                .filter(page -> paths(page).anyMatch(it -> (path + "/").startsWith(it + "/")))
-                .max(Comparator.comparingInt(page -> url(page).length()));
+    /** Every page and part, in the order of the navigation. */
+    public List<Link> all() {
+        return Stream.of(InitiativeSection.values())
+                .flatMap(this::pagesOf)
+                .flatMap(this::contents)
+                .filter(this::isVisible)
+                .map(it -> link(it, false))
+                .toList();
     }
 
-    private Stream<String> paths(SectionPage page) {
+    /** If the main content is hidden from the reader, the first visible part represents the page. */
+    private Optional<Destination> entry(SectionPage page) {
+        return contents(page).filter(this::isVisible).findFirst();
+    }
+
+    private Stream<SectionPage> pagesOf(InitiativeSection section) {
+        return declared(SectionPage.class).filter(page -> page.section() == section);
+    }
+
+    private Stream<Destination> contents(SectionPage page) {
+        return Stream.concat(Stream.of(page), declared(PagePart.class).filter(part -> hosts(page, part)));
+    }
+
+    private boolean hosts(SectionPage page, PagePart part) {
+        return url(page).equals(below(part.host()));
+    }
+
+    private Optional<Location> locate(String path) {
+        return declared.stream()
+                .filter(it -> paths(it).anyMatch(own -> (path + "/").startsWith(own + "/")))
+                .max(Comparator.comparingInt(it -> url(it).length()))
+                .map(open -> new Location(open instanceof PagePart part ? hostOf(part) : (SectionPage) open, open));
+    }
+
+    private SectionPage hostOf(PagePart part) {
+        return declared(SectionPage.class)
+                .filter(page -> hosts(page, part))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalStateException("No page " + part.host() + " for the part " + part.label()));
+    }
+
+    private <T> Stream<T> declared(Class<T> type) {
+        return declared.stream().filter(type::isInstance).map(type::cast);
+    }
+
+    private boolean isVisible(Destination destination) {
+        return visibility.computeIfAbsent(destination, it -> it.condition().test(reader));
+    }
+
+    private Stream<String> paths(Destination destination) {
         return Stream.concat(
-                Stream.of(URI.create(url(page)).getPath()),
-                page.included().stream()
-                        .map(suffix -> "/initiatives/" + reader.initiative().id() + suffix));
+                Stream.of(URI.create(url(destination)).getPath()),
+                destination.included().stream().map(this::below));
     }
 
-    private String url(SectionPage page) {
-        return page.url().apply(reader.initiative());
+    private Link link(Destination destination, boolean current) {
+        return new Link(url(destination), destination.label(), current);
+    }
+
+    private String below(String suffix) {
+        return "/initiatives/" + reader.initiative().id() + suffix;
+    }
+
+    private String url(Destination destination) {
+        return destination.url().apply(reader.initiative());
     }
 }

@@ -18,7 +18,8 @@ public record SectionPage(
         String label,
         Function<Initiative, String> url,
         Predicate<Reader> condition,
-        List<String> included) {
+        List<String> included)
+        implements Destination {
 
     /** The current user's relation to an initiative. */
     public record Reader(Initiative initiative, InitiativeAccess.Sight sight, boolean recused) {

@@ -1,0 +1,39 @@
+package org.hito.initiative;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.hito.initiative.SectionPage.Reader;
+
+/**
+ * A part that a module contributes to a {@link SectionPage}, declared as a bean. The page shows it folded, and loads it from its URL when the
+ * reader unfolds it. That URL shows the page with this part open, so a part has its own handler, access check, parameters and export.
+ *
+ * @param host what follows {@code /initiatives/<id>} in the path of the page that shows the part
+ */
+public record PagePart(
+        String host,
+        int order,
+        String label,
+        Function<Initiative, String> url,
+        Predicate<Reader> condition,
+        List<String> included)
+        implements Destination {
+
+    /** @param suffix what follows {@code /initiatives/<id>} in the part's path */
+    public static PagePart of(String host, int order, String label, String suffix) {
+        return of(host, order, label, initiative -> "/initiatives/" + initiative.id() + suffix);
+    }
+
+    public static PagePart of(String host, int order, String label, Function<Initiative, String> url) {
+        return new PagePart(host, order, label, url, reader -> true, List.of());
+    }
+
+    public PagePart when(Predicate<Reader> required) {
+        return new PagePart(host, order, label, url, condition.and(required), included);
+    }
+
+    public PagePart including(String... suffixes) {
+        return new PagePart(host, order, label, url, condition, List.of(suffixes));
+    }
+}
