@@ -1,6 +1,7 @@
 package org.hito.operation;
 
 import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.PagePart;
 import org.hito.initiative.Phase;
 import org.hito.initiative.SectionPage;
 import org.hito.initiative.SectionPage.Reader;
@@ -19,8 +20,8 @@ class OperationMenu {
     }
 
     @Bean
-    SectionPage communicationsSectionPage() {
-        return SectionPage.of(InitiativeSection.PLAN, 50, "menu.initiative.communications", "/communications")
+    PagePart communicationsPart() {
+        return PagePart.of("/years", 10, "menu.initiative.communications", "/communications")
                 .when(reader -> reader.initiative().hasOperated());
     }
 
@@ -30,8 +31,8 @@ class OperationMenu {
     }
 
     @Bean
-    SectionPage agreementSectionPage() {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 50, "menu.initiative.agreement", "/agreement")
+    PagePart agreementPart() {
+        return PagePart.of("/council", 10, "menu.initiative.agreement", "/agreement")
                 .when(reader -> reader.initiative()
                         .milestone(Phase.STRUCTURING)
                         .status()

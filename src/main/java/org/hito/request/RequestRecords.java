@@ -11,7 +11,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RetentionClass;
 import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
-import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.PagePart;
 import org.hito.initiative.SectionPage;
 import org.hito.workflow.region.RequestModel;
 import org.springframework.context.annotation.Bean;
@@ -78,9 +78,8 @@ class RequestRecords implements RecordDeclaration {
     }
 
     @Bean
-    static SectionPage requestsSectionPage() {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 72, "requests.title", "/requests")
-                .when(SectionPage.Reader::seesWork);
+    static PagePart requestsPart() {
+        return PagePart.of("/council", 20, "requests.title", "/requests").when(SectionPage.Reader::seesWork);
     }
 
     @Override

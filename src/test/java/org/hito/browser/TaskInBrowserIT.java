@@ -140,7 +140,9 @@ class TaskInBrowserIT {
 
         try (Visitor director = Visitor.withSession(port, Screen.PHONE, as.session("director"))) {
             director.open(path);
-            director.page.locator("#place-title").scrollIntoViewIfNeeded();
+            assertThat(director.page.locator("[data-diagram]").count()).isZero();
+            director.page.click("details:has(.step-list) > summary");
+            director.press("a[href='" + path + "/diagram']");
             director.page.waitForSelector(".diagram .token");
             String model = director.page.getAttribute("[data-diagram]", "data-model-url");
             assertThat(director.page.evaluate(

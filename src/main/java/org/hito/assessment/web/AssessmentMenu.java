@@ -2,7 +2,7 @@ package org.hito.assessment.web;
 
 import org.hito.assessment.questionnaire.Questionnaires;
 import org.hito.identity.Role;
-import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.PagePart;
 import org.hito.initiative.SectionPage;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MenuSection;
@@ -14,9 +14,8 @@ import org.springframework.context.annotation.Configuration;
 class AssessmentMenu {
 
     @Bean
-    SectionPage assessmentsSectionPage() {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 75, "assessment.list", "/assessments")
-                .when(SectionPage.Reader::seesWork);
+    PagePart assessmentsPart() {
+        return PagePart.of("/continuity", 20, "assessment.list", "/assessments").when(SectionPage.Reader::seesWork);
     }
 
     @Bean

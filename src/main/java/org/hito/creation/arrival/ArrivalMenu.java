@@ -1,7 +1,6 @@
 package org.hito.creation.arrival;
 
-import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.SectionPage;
+import org.hito.initiative.PagePart;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -10,8 +9,8 @@ import org.springframework.context.annotation.Configuration;
 class ArrivalMenu {
 
     @Bean
-    SectionPage importSectionPage(ArrivalRegister arrivals) {
-        return SectionPage.of(InitiativeSection.HISTORY, 40, "menu.initiative.import", "/arrival")
+    PagePart importPart(ArrivalRegister arrivals) {
+        return PagePart.of("/history", 30, "menu.initiative.import", "/arrival")
                 .when(reader -> arrivals.of(reader.initiative().id()).isPresent());
     }
 }

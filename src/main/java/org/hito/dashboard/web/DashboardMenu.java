@@ -2,6 +2,7 @@ package org.hito.dashboard.web;
 
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.PagePart;
 import org.hito.initiative.SectionPage;
 import org.hito.initiative.SectionPage.Reader;
 import org.hito.platform.MenuEntry;
@@ -83,14 +84,14 @@ class DashboardMenu {
     }
 
     @Bean
-    SectionPage goalsSectionPage() {
-        return SectionPage.of(InitiativeSection.PLAN, 45, "goal.list", "/goals")
+    PagePart goalsPart() {
+        return PagePart.of("/results", 10, "goal.list", "/goals")
                 .when(reader -> reader.initiative().hasOperated());
     }
 
     @Bean
-    SectionPage drillSectionPage() {
-        return SectionPage.of(InitiativeSection.PLAN, 70, "menu.initiative.drill", "/drill")
+    PagePart drillPart() {
+        return PagePart.of("/continuity", 10, "menu.initiative.drill", "/drill")
                 .when(reader -> reader.initiative().status().open());
     }
 

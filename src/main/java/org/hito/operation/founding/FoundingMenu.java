@@ -1,7 +1,6 @@
 package org.hito.operation.founding;
 
-import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.SectionPage;
+import org.hito.initiative.PagePart;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -10,8 +9,8 @@ import org.springframework.context.annotation.Configuration;
 class FoundingMenu {
 
     @Bean
-    SectionPage foundingSectionPage(Foundings foundings) {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 60, "menu.initiative.founding", "/founding")
+    PagePart foundingPart(Foundings foundings) {
+        return PagePart.of("/direction", 30, "menu.initiative.founding", "/founding")
                 .when(reader -> !foundings.of(reader.initiative().id()).isEmpty());
     }
 }

@@ -1,7 +1,7 @@
 package org.hito.council.overview.web;
 
-import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.SectionPage;
+import java.util.Objects;
+import org.hito.initiative.PagePart;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MenuSection;
 import org.springframework.context.annotation.Bean;
@@ -32,20 +32,18 @@ class CouncilMenu {
     }
 
     @Bean
-    SectionPage councilSectionPage() {
-        return SectionPage.of(
-                        InitiativeSection.GOVERNANCE,
-                        30,
-                        "menu.initiative.council",
-                        initiative -> "/bodies/" + initiative.body())
-                .when(reader -> reader.initiative().body() != null);
+    PagePart councilPart() {
+        return PagePart.of("/direction", 10, "menu.initiative.council", initiative -> "/bodies/" + initiative.body())
+                .when(reader -> reader.initiative().body() != null)
+                .when(reader -> !Objects.equals(
+                        reader.initiative().body(), reader.initiative().advisoryBody()));
     }
 
     @Bean
-    SectionPage advisersSectionPage() {
-        return SectionPage.of(
-                        InitiativeSection.GOVERNANCE,
-                        40,
+    PagePart advisersPart() {
+        return PagePart.of(
+                        "/direction",
+                        20,
                         "BodyKind.ADVISORY_COUNCIL",
                         initiative -> "/bodies/" + initiative.advisoryBody())
                 .when(reader -> reader.initiative().advisoryBody() != null);

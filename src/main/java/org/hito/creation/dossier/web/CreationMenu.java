@@ -2,6 +2,7 @@ package org.hito.creation.dossier.web;
 
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.PagePart;
 import org.hito.initiative.SectionPage;
 import org.hito.initiative.SectionPage.Reader;
 import org.hito.initiative.TeamRole;
@@ -19,8 +20,8 @@ class CreationMenu {
     }
 
     @Bean
-    SectionPage scheduleSectionPage(InitiativeAccess access) {
-        return SectionPage.of(InitiativeSection.PLAN, 40, "menu.initiative.schedule", "/plan")
+    PagePart schedulePart(InitiativeAccess access) {
+        return PagePart.of("/dossier", 10, "menu.initiative.schedule", "/plan")
                 .when(reader -> reader.initiative().status().open())
                 .when(reader -> reader.initiative().phase() != null)
                 .when(reader -> access.permission(reader.initiative(), TeamRole.DIRECTOR)
@@ -28,13 +29,12 @@ class CreationMenu {
     }
 
     @Bean
-    SectionPage mapSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 90, "menu.initiative.map", "/map")
-                .when(Reader::seesDossier);
+    PagePart mapPart() {
+        return PagePart.of("/dossier", 20, "menu.initiative.map", "/map").when(Reader::seesDossier);
     }
 
     @Bean
     SectionPage teamSectionPage() {
-        return SectionPage.of(InitiativeSection.GOVERNANCE, 20, "menu.initiative.team", "/direction");
+        return SectionPage.of(InitiativeSection.GOVERNANCE, 20, "menu.initiative.people", "/direction");
     }
 }

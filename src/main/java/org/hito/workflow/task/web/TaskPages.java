@@ -84,6 +84,12 @@ class TaskPages {
         return "inbox/task";
     }
 
+    @GetMapping("/tasks/{id}/diagram")
+    String diagram(@PathVariable String id, Model model) {
+        model.addAttribute("shown", taskPage.show(id));
+        return "inbox/task-diagram";
+    }
+
     /** Every button of the form: complete it, keep a draft, or change the page (a row more, a file less). */
     @PostMapping("/tasks/{id}")
     @NotACommand(value = NotACommand.Reason.TASK, api = "POST /api/tasks/{id}/complete")

@@ -1,6 +1,7 @@
 package org.hito.workflow.teamwork.web;
 
 import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.PagePart;
 import org.hito.initiative.SectionPage;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -11,12 +12,12 @@ class TeamworkMenu {
 
     @Bean
     SectionPage todosSectionPage() {
-        return SectionPage.of(InitiativeSection.PLAN, 45, "todo.list", "/todos").when(SectionPage.Reader::seesWork);
+        return SectionPage.of(InitiativeSection.OVERVIEW, 20, "todo.list", "/todos")
+                .when(SectionPage.Reader::seesWork);
     }
 
     @Bean
-    SectionPage commentsSectionPage() {
-        return SectionPage.of(InitiativeSection.HISTORY, 15, "comment.list", "/comments")
-                .when(SectionPage.Reader::seesWork);
+    PagePart commentsPart() {
+        return PagePart.of("/history", 10, "comment.list", "/comments").when(SectionPage.Reader::seesWork);
     }
 }
