@@ -220,12 +220,12 @@ public class Initiative {
         mustWork();
         MilestoneStatus now = milestone(submitted).status();
         if (phase != submitted || (now != MilestoneStatus.PENDING && now != MilestoneStatus.RETURNED)) {
-            throw new StateMoved("problem.milestone-not-open", submitted.milestone());
+            throw new StateMoved("problem.milestone-not-open", submitted.number());
         }
         for (Phase before = submitted; before.previous().isPresent(); ) {
             before = before.previous().get();
             if (!milestone(before).status().approved()) {
-                throw new StateMoved("problem.milestone-reopened", before.milestone());
+                throw new StateMoved("problem.milestone-reopened", before.number());
             }
         }
         replace(milestone(submitted).submitted());
@@ -236,7 +236,7 @@ public class Initiative {
         mustNotBe(InitiativeStatus.CLOSED);
         MilestoneStatus now = milestone(reopened).status();
         if (!now.approved() && now != MilestoneStatus.RETURNED) {
-            throw new StateMoved("problem.milestone-not-open", reopened.milestone());
+            throw new StateMoved("problem.milestone-not-open", reopened.number());
         }
         replace(milestone(reopened).submitted());
     }
@@ -245,7 +245,7 @@ public class Initiative {
     public void decided(Phase decided, MilestoneStatus outcome, Instant at) {
         MilestoneStatus now = milestone(decided).status();
         if (now != MilestoneStatus.SUBMITTED && now != MilestoneStatus.HELD) {
-            throw new StateMoved("problem.milestone-not-submitted", decided.milestone());
+            throw new StateMoved("problem.milestone-not-submitted", decided.number());
         }
         replace(milestone(decided).decided(outcome, at));
         if (outcome == MilestoneStatus.REJECTED && status != InitiativeStatus.OPERATING) {
@@ -257,7 +257,7 @@ public class Initiative {
     public void recall(Phase submitted) {
         MilestoneStatus now = milestone(submitted).status();
         if (now != MilestoneStatus.SUBMITTED && now != MilestoneStatus.HELD) {
-            throw new StateMoved("problem.milestone-not-submitted", submitted.milestone());
+            throw new StateMoved("problem.milestone-not-submitted", submitted.number());
         }
         replace(milestone(submitted).standing(MilestoneStatus.PENDING));
     }
@@ -278,7 +278,7 @@ public class Initiative {
 
     public void beginOperation() {
         if (!milestone(Phase.IMPLEMENTATION).status().approved()) {
-            throw new StateMoved("problem.milestone-not-submitted", Phase.IMPLEMENTATION.milestone());
+            throw new StateMoved("problem.milestone-not-submitted", Phase.IMPLEMENTATION.number());
         }
         phase = null;
         status = InitiativeStatus.OPERATING;
@@ -331,7 +331,7 @@ public class Initiative {
     public void mustBePlannable(Phase planned) {
         mustNotBe(InitiativeStatus.CLOSED, InitiativeStatus.OPERATING);
         if (milestone(planned).status().approved()) {
-            throw new StateMoved("problem.milestone-decided", planned.milestone());
+            throw new StateMoved("problem.milestone-decided", planned.number());
         }
     }
 

@@ -22,8 +22,13 @@ public enum Phase {
         return new String[] {"I", "II", "III", "IV"}[ordinal()];
     }
 
-    /** M1..M4. */
+    /** The number of the phase's milestone, 1 to 4, as people read it. */
+    public int number() {
+        return ordinal() + 1;
+    }
+
+    /** The milestone's code in stored data and in the API, M1 to M4. */
     public String milestone() {
-        return "M" + (ordinal() + 1);
+        return "M" + number();
     }
 }

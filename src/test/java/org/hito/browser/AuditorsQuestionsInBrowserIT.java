@@ -36,7 +36,7 @@ class AuditorsQuestionsInBrowserIT {
 
     private static final int MOST = 3;
     private static final double PATIENCE = 120_000;
-    private static final String DECISION = "M3, iniciativa formalizada: Textil/Confección, Diseño y Moda";
+    private static final String DECISION = "Hito 3, iniciativa formalizada: Textil/Confección, Diseño y Moda";
 
     @LocalServerPort
     int port;
@@ -176,7 +176,7 @@ class AuditorsQuestionsInBrowserIT {
     void aSampleOfDecisionsThatIsTheSameEachTime() {
         String first = sample();
         fromTheStartPage();
-        assertThat(sample()).isEqualTo(first).contains("M1, actores movilizados");
+        assertThat(sample()).isEqualTo(first).contains("Hito 1, actores movilizados");
     }
 
     @Test
@@ -185,7 +185,7 @@ class AuditorsQuestionsInBrowserIT {
         send("Descargar con sus archivos");
         assertThat(auditor.page.locator("#kept a[download]")).isVisible(new IsVisibleOptions().setTimeout(PATIENCE));
         UnpackedProof taken = UnpackedProof.of(take("Descargar"), folder);
-        assertThat(taken.text("index.html")).contains("Muestra «2026»", "M1, actores movilizados");
+        assertThat(taken.text("index.html")).contains("Muestra «2026»", "Hito 1, actores movilizados");
     }
 
     private String sample() {

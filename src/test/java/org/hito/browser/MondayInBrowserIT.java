@@ -54,7 +54,7 @@ class MondayInBrowserIT {
 
             assertThat(click(director, "/initiatives", "/cockpit"))
                     .as("money received of what was promised, spent and needed")
-                    .containsPattern("[\\d.,]+( M| mil)? de [\\d.,]+.* COP\\s+.*gastado.*necesit");
+                    .containsPattern("[\\d.,]+( M| mil)? de [\\d.,]+.* COP\\s+.*ejecutado.*necesit");
 
             String inCreation = jdbc.queryForObject(
                     "SELECT id::text FROM initiative WHERE demo AND name LIKE 'Turismo%'", String.class);

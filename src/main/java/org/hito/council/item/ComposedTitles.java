@@ -9,6 +9,11 @@ public interface ComposedTitles {
     /** Always as many and in the same order, whatever the language; each ends before the name. */
     List<String> beginnings(Locale language);
 
+    /** The same beginnings, in the same order, as earlier releases stored them. They are shown in today's wording. */
+    default List<String> earlierBeginnings(Locale language) {
+        return beginnings(language);
+    }
+
     /**
      * Names that are composed around numbers and references, which stand in them as <code>{0}</code> and <code>{1}</code> and have no
      * space; as many and in the same order in any language.

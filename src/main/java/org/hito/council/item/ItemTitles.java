@@ -26,7 +26,8 @@ public class ItemTitles {
     private final Map<Locale, Words> words = new ConcurrentHashMap<>();
 
     /** What the modules compose titles and lines of, in one language. */
-    private record Words(List<Frame> frames, List<String> beginnings, List<Frame> lines) {}
+    private record Words(
+            List<Frame> frames, List<String> beginnings, List<String> earlierBeginnings, List<Frame> lines) {}
 
     ItemTitles(List<ComposedTitles> composed) {
         this.composed = composed;
@@ -69,14 +70,16 @@ public class ItemTitles {
             if (said != null) {
                 return said;
             }
-            List<String> beginnings = words(kept).beginnings();
-            for (int i = 0; i < beginnings.size(); i++) {
-                if (title.startsWith(beginnings.get(i))) {
-                    return words(language).beginnings().get(i)
-                            + title.substring(beginnings.get(i).length());
-                }
-                if (title.equals(alone(beginnings.get(i)))) {
-                    return alone(words(language).beginnings().get(i));
+            for (List<String> beginnings :
+                    List.of(words(kept).beginnings(), words(kept).earlierBeginnings())) {
+                for (int i = 0; i < beginnings.size(); i++) {
+                    if (title.startsWith(beginnings.get(i))) {
+                        return words(language).beginnings().get(i)
+                                + title.substring(beginnings.get(i).length());
+                    }
+                    if (title.equals(alone(beginnings.get(i)))) {
+                        return alone(words(language).beginnings().get(i));
+                    }
                 }
             }
         }
@@ -99,7 +102,9 @@ public class ItemTitles {
         return KEPT.stream()
                 .map(this::words)
                 .flatMap(kept -> Stream.concat(
-                        having(word, read.beginnings(), kept.beginnings()).map(ItemTitles::alone),
+                        Stream.of(kept.beginnings(), kept.earlierBeginnings())
+                                .flatMap(it -> having(word, read.beginnings(), it))
+                                .map(ItemTitles::alone),
                         having(word, texts(read.frames()), texts(kept.frames()))))
                 .distinct()
                 .toList();
@@ -125,6 +130,9 @@ public class ItemTitles {
                                 .toList(),
                         composed.stream()
                                 .flatMap(titles -> titles.beginnings(it).stream())
+                                .toList(),
+                        composed.stream()
+                                .flatMap(titles -> titles.earlierBeginnings(it).stream())
                                 .toList(),
                         composed.stream()
                                 .flatMap(titles -> titles.lines(it).stream())

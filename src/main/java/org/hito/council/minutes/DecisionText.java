@@ -72,7 +72,7 @@ final class DecisionText {
                 && outcome != null
                 && outcome != Outcome.REJECTED) {
             sentences.add(words.say(
-                    outcome == Outcome.RETURNED ? "milestone.returned" : "milestone.reached", phase.milestone()));
+                    outcome == Outcome.RETURNED ? "milestone.returned" : "milestone.reached", phase.number()));
         }
         return String.join(" ", sentences);
     }

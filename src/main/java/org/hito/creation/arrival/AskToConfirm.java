@@ -193,7 +193,7 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
         arrival.passed()
                 .forEach(it -> lines.add(say(
                         "creation.arrival.item.passed",
-                        it.phase().milestone(),
+                        it.phase().number(),
                         say("creation.milestone." + it.phase()),
                         moments.day(it.day()),
                         it.decidedBy())));

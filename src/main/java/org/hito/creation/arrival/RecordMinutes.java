@@ -79,7 +79,10 @@ public class RecordMinutes implements FormCommand<ArrivalSubject, PassedMileston
                         passed.stream()
                                 .map(it -> new FormOption(
                                         it.phase().name(),
-                                        it.phase().milestone() + ", " + text("creation.milestone." + it.phase())))
+                                        text(
+                                                "creation.milestone",
+                                                it.phase().number(),
+                                                text("creation.milestone." + it.phase()))))
                                 .toList()));
     }
 
@@ -108,7 +111,7 @@ public class RecordMinutes implements FormCommand<ArrivalSubject, PassedMileston
         return after;
     }
 
-    private String text(String key) {
-        return texts.getMessage(key, null, LocaleContextHolder.getLocale());
+    private String text(String key, Object... arguments) {
+        return texts.getMessage(key, arguments, LocaleContextHolder.getLocale());
     }
 }

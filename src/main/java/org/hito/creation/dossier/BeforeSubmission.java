@@ -16,6 +16,6 @@ final class BeforeSubmission {
                 .work()
                 .unless(
                         !initiative.milestone(phase).status().open(),
-                        () -> new StateMoved("problem.correction-submitted", phase.milestone()));
+                        () -> new StateMoved("problem.correction-submitted", phase.number()));
     }
 }

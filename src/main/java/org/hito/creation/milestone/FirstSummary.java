@@ -45,7 +45,7 @@ public class FirstSummary {
                 phases.steps(id, phase).stream().map(it -> it.label()).toList();
         String milestone = text("creation.milestone." + phase);
         data.put("summary", text("creation.summary", initiative.name(), milestone, steps.size()));
-        data.put("request", text("creation.summary.request", phase.milestone(), milestone));
+        data.put("request", text("creation.summary.request", phase.number(), milestone));
         ArrayNode points = data.putArray("keyPoints");
         steps.forEach(step -> points.addObject().put("point", text("creation.summary.point", step)));
         return data;

@@ -21,6 +21,7 @@ import tools.jackson.databind.node.MissingNode;
 class ItemText implements ComposedTitles {
 
     private static final int POINTS = 4;
+    private static final String TITLE = "creation.item.title";
 
     private final MessageSource messages;
 
@@ -29,7 +30,7 @@ class ItemText implements ComposedTitles {
     }
 
     String title(Initiative initiative, Phase phase) {
-        return title(phase, initiative.name(), LocaleContextHolder.getLocale());
+        return title(TITLE, phase, initiative.name(), LocaleContextHolder.getLocale());
     }
 
     @Override
@@ -50,8 +51,17 @@ class ItemText implements ComposedTitles {
 
     @Override
     public List<String> beginnings(Locale language) {
+        return beginnings(TITLE, language);
+    }
+
+    @Override
+    public List<String> earlierBeginnings(Locale language) {
+        return beginnings(TITLE + ".earlier", language);
+    }
+
+    private List<String> beginnings(String key, Locale language) {
         return Stream.of(Phase.values())
-                .map(phase -> title(phase, "", language))
+                .map(phase -> title(key, phase, "", language))
                 .toList();
     }
 
@@ -62,9 +72,9 @@ class ItemText implements ComposedTitles {
                 .toList();
     }
 
-    private String title(Phase phase, String name, Locale language) {
+    private String title(String key, Phase phase, String name, Locale language) {
         String milestone = messages.getMessage("creation.milestone." + phase, null, language);
-        return messages.getMessage("creation.item.title", new Object[] {phase.milestone(), milestone, name}, language);
+        return messages.getMessage(key, new Object[] {phase.number(), milestone, name}, language);
     }
 
     String paper(Phase phase, int round) {

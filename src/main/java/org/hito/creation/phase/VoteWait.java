@@ -55,7 +55,7 @@ public class VoteWait {
                         TaskRow::id,
                         it -> text(
                                 "creation.vote-waits",
-                                PhaseModels.of(it.partOf()).milestone())));
+                                PhaseModels.of(it.partOf()).number())));
     }
 
     private Optional<String> sentence(String key, UUID initiative, Phase phase) {
@@ -63,7 +63,7 @@ public class VoteWait {
         return open.isEmpty() ? Optional.empty() : Optional.of(text(key, String.join("; ", open)));
     }
 
-    private String text(String key, String argument) {
+    private String text(String key, Object argument) {
         return messages.getMessage(key, new Object[] {argument}, LocaleContextHolder.getLocale());
     }
 }

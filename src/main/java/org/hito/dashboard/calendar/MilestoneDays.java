@@ -10,6 +10,8 @@ import org.hito.initiative.Phase;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -40,11 +42,13 @@ class MilestoneDays {
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
     private final CommunityCalendar calendar;
+    private final MessageSource texts;
 
-    MilestoneDays(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar) {
+    MilestoneDays(JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar, MessageSource texts) {
         this.jdbc = jdbc;
         this.access = access;
         this.calendar = calendar;
+        this.texts = texts;
     }
 
     Stream<Dated> of(DaysAsked days) {
@@ -72,7 +76,11 @@ class MilestoneDays {
                 it.decided() == null ? it.planned() : calendar.dayOf(it.decided()),
                 null,
                 null,
-                it.phase().milestone() + ": " + it.name(),
+                texts.getMessage(
+                                "platform.milestone",
+                                new Object[] {it.phase().number()},
+                                LocaleContextHolder.getLocale())
+                        + ": " + it.name(),
                 "/initiatives/" + it.initiative(),
                 it.decided() != null);
     }

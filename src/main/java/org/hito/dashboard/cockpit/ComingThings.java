@@ -134,7 +134,7 @@ class ComingThings {
 
     private String milestone(Initiative initiative) {
         Phase phase = Objects.requireNonNull(initiative.phase());
-        return phase.milestone() + ", " + say("creation.milestone." + phase);
+        return say("creation.milestone", phase.number(), say("creation.milestone." + phase));
     }
 
     /** Without one, nobody can say what the year has changed. */

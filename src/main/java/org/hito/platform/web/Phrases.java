@@ -24,7 +24,8 @@ public class Phrases {
     /** After these no full stop follows. */
     private static final Pattern ENDED = Pattern.compile("(?s).*[.?!…]");
 
-    private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z_]*");
+    /** The name of a constant, or the code of a milestone. */
+    private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z_]*|M[1-4]");
 
     /** As records keep them: digits without points, and the currency. */
     private static final Pattern AMOUNT = Pattern.compile("(\\d+(?:\\.\\d+)?) ([A-Z]{3})");

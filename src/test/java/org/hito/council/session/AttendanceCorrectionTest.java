@@ -53,7 +53,7 @@ class AttendanceCorrectionTest extends SessionFixture {
         assertThat(correct(409, 3, "'mode':'REMOTE'")).contains("todos los presentes habían votado");
         correct(200, 3, "'mode':'REMOTE','arrived':'09:20'");
         assertThat(client.text(secretary, get(minutes)))
-                .contains("asistencia de member3, que queda como «Virtual»", "se da por cumplido el hito M1");
+                .contains("asistencia de member3, que queda como «Virtual»", "se da por cumplido el hito 1");
         assertThat(client.text(secretary, get(minutes + "?lang=en")))
                 .contains("The attendance of member3 was corrected to “Online”");
     }

@@ -172,7 +172,7 @@ class ReviewsIT extends ReleaseTestBase {
 
         assertThat(page(stage.director(), home + "/dossier"))
                 .contains("ya presentó el hito", "cuando termine: Explicar la demora");
-        assertThat(page(stage.director(), home)).contains("La votación del hito M1 espera esta tarea");
+        assertThat(page(stage.director(), home)).contains("La votación del hito 1 espera esta tarea");
         work(colleague);
         assertThat(creation.openRound(stage).item().phase()).isEqualTo(Phase.MOBILISATION);
         assertThat(page(stage.director(), home + "/dossier")).doesNotContain("ya presentó el hito");

@@ -63,7 +63,8 @@ class CreationTasks implements TaskScopes, TaskSubjects {
 
     private String milestone(Phase phase) {
         String name = texts.getMessage("creation.milestone." + phase, null, LocaleContextHolder.getLocale());
-        return phase.milestone() + ", " + name;
+        return texts.getMessage(
+                "creation.milestone", new Object[] {phase.number(), name}, LocaleContextHolder.getLocale());
     }
 
     @Override
