@@ -72,6 +72,11 @@ public class Charges {
         this.calendar = calendar;
     }
 
+    /** By when somebody who was notified at this moment has to act. */
+    public Instant deadline(Instant notified) {
+        return days.endOfWorkingDay(PATIENCE, notified);
+    }
+
     public List<Charge> all() {
         return charges(open.all()).toList();
     }
@@ -130,7 +135,7 @@ public class Charges {
             Set<UUID> holders = holders(rung, left, members);
             // Where a place is vacant the next one up has it at once.
             if (!holders.isEmpty() && !calendar.dayOf(told).isAfter(calendar.today())) {
-                told = days.endOfWorkingDay(PATIENCE, told);
+                told = deadline(told);
                 charges.add(new Charge(left, rung, holders, rung == Rung.ADMINISTRATOR ? null : calendar.dayOf(told)));
             }
         }

@@ -13,7 +13,7 @@ import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.project.register.ProjectList;
 import org.springframework.stereotype.Component;
 
-/** Applies the read rules of years, projects and tasks to the alerts about them. */
+/** Applies the read rules of years, projects and tasks to the status lines about them. */
 @Component
 class AlertAccess {
 
@@ -25,21 +25,21 @@ class AlertAccess {
         this.projects = projects;
     }
 
-    /** Returns the alerts that the current user may read. Both maps are keyed by initiative. */
-    Set<Alert> readable(Map<UUID, List<Alert>> alerts, Map<UUID, Sight> sights) {
-        Set<Alert> readable = new HashSet<>();
-        Map<Alert, UUID> byYear = new HashMap<>();
-        Map<Alert, UUID> byProject = new HashMap<>();
-        alerts.forEach((initiative, all) -> {
+    /** Returns the status lines that the current user may read. Both maps are keyed by initiative. */
+    Set<StatusLine> readable(Map<UUID, List<StatusLine>> lines, Map<UUID, Sight> sights) {
+        Set<StatusLine> readable = new HashSet<>();
+        Map<StatusLine, UUID> byYear = new HashMap<>();
+        Map<StatusLine, UUID> byProject = new HashMap<>();
+        lines.forEach((initiative, all) -> {
             Sight sight = Objects.requireNonNull(sights.get(initiative));
-            for (Alert alert : all) {
-                ReadRule rule = alert.rule();
+            for (StatusLine line : all) {
+                ReadRule rule = line.rule();
                 if (rule.alwaysAllows(sight)) {
-                    readable.add(alert);
+                    readable.add(line);
                 } else if (rule.project() != null) {
-                    byProject.put(alert, rule.project());
+                    byProject.put(line, rule.project());
                 } else if (rule.equals(ReadRule.YEAR)) {
-                    byYear.put(alert, initiative);
+                    byYear.put(line, initiative);
                 }
             }
         });

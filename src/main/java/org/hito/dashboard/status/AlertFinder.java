@@ -3,8 +3,8 @@ package org.hito.dashboard.status;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.hito.dashboard.status.StatusFacts.OverdueTask;
+import org.hito.council.round.StalledVotes.StalledVote;
+import org.hito.dashboard.status.StatusFacts.Vote;
 import org.hito.finance.contribution.Contribution;
 import org.hito.finance.totals.Coverage;
 import org.hito.finance.totals.CurrencyTotals;
@@ -13,7 +13,6 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.Year;
-import org.hito.project.register.ProjectModels;
 import org.hito.project.register.RunningProject;
 import org.hito.results.reading.ReadIndicator;
 import org.hito.results.reading.Reading;
@@ -21,13 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the problems in the records of one initiative. {@link Thresholds} decides how serious they are. */
 final class AlertFinder {
-
-    private static final Map<String, Signal> YEAR_TASKS = Map.of(
-            "UserTask_PlanYear", Signal.ANNUAL_PLAN_OVERDUE,
-            "UserTask_ReportQuarter", Signal.QUARTERLY_REPORT_OVERDUE,
-            "UserTask_ReviewFactors", Signal.ANNUAL_REPORT_OVERDUE,
-            "UserTask_EvaluateYear", Signal.ANNUAL_REPORT_OVERDUE,
-            "UserTask_ReportYear", Signal.ANNUAL_REPORT_OVERDUE);
 
     private final StatusFacts facts;
     private final LocalDate today;
@@ -37,7 +29,7 @@ final class AlertFinder {
     private AlertFinder(StatusFacts facts, LocalDate today) {
         this.facts = facts;
         this.today = today;
-        this.home = "/initiatives/" + facts.initiative().id();
+        this.home = facts.url();
     }
 
     /** A closed initiative has no alerts. */
@@ -47,13 +39,16 @@ final class AlertFinder {
         }
         AlertFinder finder = new AlertFinder(facts, today);
         finder.checkMilestone(facts.initiative());
-        if (facts.year() != null) {
-            finder.checkYear(facts.year().year());
+        if (facts.initiative().status() != InitiativeStatus.ON_HOLD) {
+            facts.votes().forEach(finder::checkVote);
         }
+        facts.actions().forEach(finder::checkAction);
+        MovedDate.find(facts).forEach(it -> it.alert(today).ifPresent(finder.alerts::add));
         facts.indicators().forEach(finder::checkIndicator);
         facts.funding().overdue().forEach(finder::checkPledge);
         facts.funding().totals().forEach(finder::checkGap);
-        facts.projects().forEach(finder::checkProject);
+        facts.projects().forEach(it -> finder.alerts.addAll(ofProject(it, facts.tasks(), today)));
+        facts.tasks().forEach(finder::checkTask);
         return List.copyOf(finder.alerts);
     }
 
@@ -63,33 +58,82 @@ final class AlertFinder {
             add(Signal.INITIATIVE_ON_HOLD, 0, ReadRule.INITIATIVE, home);
         } else if (phase != null && !initiative.milestone(phase).status().approved()) {
             LocalDate planned = initiative.milestone(phase).planned();
-            addIfPast(Signal.MILESTONE_OVERDUE, planned, ReadRule.INITIATIVE, home + "#plan-title", phase.milestone());
+            addIfPast(
+                    Signal.MILESTONE_OVERDUE,
+                    planned,
+                    ReadRule.INITIATIVE,
+                    facts.milestonesUrl(),
+                    phase.milestone(),
+                    phase);
         }
     }
 
-    private void checkYear(Year year) {
-        String number = String.valueOf(year.number());
-        String url = home + "/years/" + number;
-        for (OverdueTask task : facts.tasks()) {
-            Signal signal = YEAR_TASKS.get(task.element());
-            if (signal != null) {
-                addIfPast(
-                        signal,
-                        task.due(),
-                        ReadRule.YEAR,
-                        url,
-                        number,
-                        year.nextPeriod().number(),
-                        year.periods());
+    private void checkVote(Vote vote) {
+        StalledVote matter = vote.matter();
+        String url = "/rounds/" + matter.round();
+        if (matter.lapses() > 0) {
+            alerts.add(Alert.overdue(
+                    Signal.VOTE_LAPSED, vote.day(), today, ReadRule.COUNCIL, url, matter, matter.lapses()));
+        } else {
+            addIfPast(Signal.STEP_OVERDUE, vote.day(), ReadRule.COUNCIL, url, matter);
+        }
+    }
+
+    /** Every overdue task counts, unless the alert about its project, milestone or indicator covers it. */
+    private void checkTask(OverdueTask task) {
+        Signal signal = task.signal();
+        switch (signal) {
+            case ANNUAL_PLAN_OVERDUE, QUARTERLY_REPORT_OVERDUE, ANNUAL_REPORT_OVERDUE -> checkYearTask(task);
+            case GATE_OVERDUE, PROJECT_TASK_OVERDUE -> {
+                if (facts.projects().stream()
+                        .noneMatch(it -> it.id().equals(task.row().project()))) {
+                    addTask(Signal.TASK_OVERDUE, task);
+                }
+            }
+            case MEASUREMENT_OVERDUE -> {
+                if (alerts.stream().noneMatch(it -> it.signal() == signal)) {
+                    addTask(Signal.TASK_OVERDUE, task);
+                }
+            }
+            default -> {
+                if (!followsMilestone(task)) {
+                    addTask(signal, task);
+                }
             }
         }
-        for (YearAction action : facts.actions()) {
-            String page = url + "#action-" + action.id();
-            if (action.late(today)) {
-                addIfPast(Signal.ACTION_OVERDUE, action.end(), ReadRule.YEAR, page, action.name());
-            } else if (action.ahead()) {
-                addIfPast(Signal.ACTION_NOT_STARTED, action.start(), ReadRule.YEAR, page, action.name());
-            }
+    }
+
+    private boolean followsMilestone(OverdueTask task) {
+        return task.inPhase()
+                && alerts.stream()
+                        .anyMatch(it -> it.signal() == Signal.MILESTONE_OVERDUE
+                                && it.arguments().contains(task.due()));
+    }
+
+    /** Links to the list of next steps, because only those who may do a task can open it. */
+    private void addTask(Signal signal, OverdueTask task) {
+        addIfPast(signal, task.due(), ReadRule.TEAM, home + "#next-title", task.row());
+    }
+
+    private void checkYearTask(OverdueTask task) {
+        if (facts.year() != null) {
+            Year year = facts.year().year();
+            addIfPast(
+                    task.signal(),
+                    task.due(),
+                    ReadRule.YEAR,
+                    facts.yearUrl(),
+                    String.valueOf(year.number()),
+                    year.nextPeriod().number(),
+                    year.periods());
+        }
+    }
+
+    private void checkAction(YearAction action) {
+        if (action.late(today)) {
+            addIfPast(Signal.ACTION_OVERDUE, action.end(), ReadRule.YEAR, facts.url(action), action.name());
+        } else if (action.ahead()) {
+            addIfPast(Signal.ACTION_NOT_STARTED, action.start(), ReadRule.YEAR, facts.url(action), action.name());
         }
     }
 
@@ -97,9 +141,9 @@ final class AlertFinder {
         String url = "/indicators/" + read.indicator().id();
         String name = read.indicator().name();
         if (read.reading() == Reading.OFF_COURSE) {
-            add(Signal.INDICATOR_OFF_TARGET, 0, ReadRule.INITIATIVE, url, name);
+            add(Signal.INDICATOR_OFF_TARGET, 0, ReadRule.INITIATIVE, url, name, read);
         } else if (read.reading() == Reading.BEHIND) {
-            add(Signal.INDICATOR_BEHIND, 0, ReadRule.INITIATIVE, url, name);
+            add(Signal.INDICATOR_BEHIND, 0, ReadRule.INITIATIVE, url, name, read);
         }
         if (facts.initiative().status() == InitiativeStatus.OPERATING) {
             addIfPast(Signal.MEASUREMENT_OVERDUE, read.due(), ReadRule.INITIATIVE, url, name);
@@ -132,27 +176,29 @@ final class AlertFinder {
         }
     }
 
-    private void checkProject(RunningProject project) {
+    /** @param tasks may include those of other projects */
+    static List<Alert> ofProject(RunningProject project, List<OverdueTask> tasks, LocalDate today) {
         String url = "/projects/" + project.id();
+        List<Alert> found = new ArrayList<>();
         if (project.held() || project.stopped()) {
-            add(Signal.FUNDS_FROZEN, 0, ReadRule.ofProject(project.id()), url, project.name());
+            found.add(
+                    new Alert(Signal.FUNDS_FROZEN, 0, ReadRule.ofProject(project.id()), url, List.of(project.name())));
         }
         if (project.held()) {
-            return;
+            return found;
         }
-        addIfPast(Signal.DELIVERABLE_OVERDUE, project.deliverableDue(), ReadRule.TEAM, url, project.name());
-        for (OverdueTask task : facts.tasks()) {
+        LocalDate deliverable = project.deliverableDue();
+        if (deliverable != null && deliverable.isBefore(today)) {
+            found.add(
+                    Alert.overdue(Signal.DELIVERABLE_OVERDUE, deliverable, today, ReadRule.TEAM, url, project.name()));
+        }
+        for (OverdueTask task : tasks) {
             // during execution, tasks take their due date from the deliverable that was reported above
-            if (project.id().equals(task.project()) && !task.due().equals(project.deliverableDue())) {
-                boolean gate = ProjectModels.DECISIONS.contains(task.element());
-                addIfPast(
-                        gate ? Signal.GATE_OVERDUE : Signal.PROJECT_TASK_OVERDUE,
-                        task.due(),
-                        ReadRule.TEAM,
-                        url,
-                        project.name());
+            if (project.id().equals(task.row().project()) && !task.due().equals(deliverable)) {
+                found.add(Alert.overdue(task.signal(), task.due(), today, ReadRule.TEAM, url, project.name()));
             }
         }
+        return found;
     }
 
     private void add(Signal signal, int extent, ReadRule rule, String url, Object... arguments) {

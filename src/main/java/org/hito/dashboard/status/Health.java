@@ -2,6 +2,7 @@ package org.hito.dashboard.status;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
@@ -15,9 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param overall the worst level of the dimensions
  * @param dimensions always all five
  * @param money one entry per currency, starting with the currency of the resource plan
+ * @param rescheduled the open milestones, actions of the running year and outstanding pledges whose date has been moved
  */
 @Schema(name = "InitiativeHealth")
-public record Health(UUID initiative, Level overall, List<Rating> dimensions, List<Money> money) {
+public record Health(
+        UUID initiative, Level overall, List<Rating> dimensions, List<Money> money, List<Rescheduled> rescheduled) {
 
     /** @param reasons worst first */
     @Schema(name = "HealthRating")
@@ -32,6 +35,15 @@ public record Health(UUID initiative, Level overall, List<Rating> dimensions, Li
     /** @param url the page of the record that causes it */
     @Schema(name = "HealthReason")
     public record Reason(Level level, String text, String url) {}
+
+    /**
+     * A due date that has been moved.
+     *
+     * @param grounds the reason for the latest move; null if none was given
+     * @param text a sentence with the record's name, both dates and the reason
+     */
+    @Schema(name = "HealthRescheduled")
+    public record Rescheduled(LocalDate firstDue, LocalDate due, @Nullable String grounds, String text, String url) {}
 
     /**
      * Totals in one currency, in cash and in kind. All except {@code projectFunds} are operating funds.
@@ -74,7 +86,8 @@ public record Health(UUID initiative, Level overall, List<Rating> dimensions, Li
                 initiative,
                 overall,
                 dimensions,
-                period.totals().stream().map(Money::of).toList());
+                period.totals().stream().map(Money::of).toList(),
+                rescheduled);
     }
 
     /** The reasons of all dimensions, worst first. */

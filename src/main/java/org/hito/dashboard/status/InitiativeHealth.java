@@ -17,16 +17,14 @@ import java.util.function.Function;
 import org.hito.dashboard.status.Health.Money;
 import org.hito.dashboard.status.Health.Rating;
 import org.hito.dashboard.status.Health.Reason;
+import org.hito.dashboard.status.Health.Rescheduled;
 import org.hito.finance.contribution.Contribution;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;
-import org.hito.platform.web.Amounts;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.engine.Decisions;
-import org.springframework.context.MessageSource;
-import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -39,9 +37,8 @@ public class InitiativeHealth {
     private final StatusFactsLoader loader;
     private final AlertAccess alertAccess;
     private final Decisions decisions;
-    private final MessageSource messages;
+    private final StatusTexts texts;
     private final Moments moments;
-    private final Amounts amounts;
 
     InitiativeHealth(
             Initiatives initiatives,
@@ -49,17 +46,15 @@ public class InitiativeHealth {
             StatusFactsLoader loader,
             AlertAccess alertAccess,
             Decisions decisions,
-            MessageSource messages,
-            Moments moments,
-            Amounts amounts) {
+            StatusTexts texts,
+            Moments moments) {
         this.initiatives = initiatives;
         this.access = access;
         this.loader = loader;
         this.alertAccess = alertAccess;
         this.decisions = decisions;
-        this.messages = messages;
+        this.texts = texts;
         this.moments = moments;
-        this.amounts = amounts;
     }
 
     /** Responds with 404 unless the current user sees more than the initiative's name. */
@@ -92,14 +87,17 @@ public class InitiativeHealth {
         List<StatusFacts> facts = loader.load(visible);
         Map<UUID, List<Alert>> alerts =
                 facts.stream().collect(toMap(it -> it.initiative().id(), it -> AlertFinder.find(it, today)));
-        Set<Alert> readable = alertAccess.readable(alerts, sights);
+        Map<UUID, List<StatusLine>> lines =
+                facts.stream().collect(toMap(it -> it.initiative().id(), it -> new ArrayList<>(MovedDate.find(it))));
+        lines.forEach((id, all) -> all.addAll(alerts.getOrDefault(id, List.of())));
+        Set<StatusLine> readable = alertAccess.readable(lines, sights);
         Thresholds thresholds = new Thresholds(decisions);
         return facts.stream()
                 .map(it -> health(it, alerts.getOrDefault(it.initiative().id(), List.of()), readable, thresholds))
                 .collect(toMap(Health::initiative, Function.identity()));
     }
 
-    private Health health(StatusFacts facts, List<Alert> alerts, Set<Alert> readable, Thresholds thresholds) {
+    private Health health(StatusFacts facts, List<Alert> alerts, Set<StatusLine> readable, Thresholds thresholds) {
         List<Rating> ratings = new ArrayList<>();
         for (Dimension dimension : Dimension.values()) {
             Level worst = facts.applies(dimension) ? Level.ON_TRACK : Level.NOT_APPLICABLE;
@@ -111,25 +109,29 @@ public class InitiativeHealth {
                 Level level = thresholds.rate(alert);
                 worst = worst.worse(level);
                 if (level.needsAttention() && readable.contains(alert)) {
-                    reasons.add(new Reason(level, text(alert), alert.url()));
+                    reasons.add(new Reason(level, texts.of(alert), alert.url()));
                 }
             }
             if (dimension == Dimension.FUNDING) {
                 reasons.addAll(overdueTotals(facts, alerts, readable, thresholds));
             }
             reasons.sort(Health.WORST_FIRST);
-            ratings.add(new Rating(dimension, worst, List.copyOf(reasons)));
+            ratings.add(new Rating(dimension, worst, reasons.stream().distinct().toList()));
         }
         return new Health(
                 facts.initiative().id(),
                 ratings.stream().map(Rating::level).reduce(Level.NOT_APPLICABLE, Level::worse),
                 List.copyOf(ratings),
-                facts.funding().totals().stream().map(Money::of).toList());
+                facts.funding().totals().stream().map(Money::of).toList(),
+                MovedDate.find(facts).stream()
+                        .filter(readable::contains)
+                        .map(it -> new Rescheduled(it.first(), it.due(), it.grounds(), texts.of(it), it.url()))
+                        .toList());
     }
 
     /** One reason per currency in place of the overdue pledges that the reader may not see. */
     private List<Reason> overdueTotals(
-            StatusFacts facts, List<Alert> alerts, Set<Alert> readable, Thresholds thresholds) {
+            StatusFacts facts, List<Alert> alerts, Set<StatusLine> readable, Thresholds thresholds) {
         Level level = alerts.stream()
                 .filter(it -> it.signal() == Signal.PLEDGE_OVERDUE && !readable.contains(it))
                 .map(thresholds::rate)
@@ -141,23 +143,8 @@ public class InitiativeHealth {
                 .collect(toMap(Contribution::currency, Contribution::outstanding, BigDecimal::add, TreeMap::new));
         String url = "/initiatives/" + facts.initiative().id() + "/funding";
         return totals.entrySet().stream()
-                .map(it -> new Reason(level, text("OVERDUE_TOTAL", List.of(it.getValue(), it.getKey())), url))
+                .map(it -> new Reason(
+                        level, texts.of("health.reason.OVERDUE_TOTAL", List.of(it.getValue(), it.getKey())), url))
                 .toList();
-    }
-
-    private String text(Alert alert) {
-        return text(alert.signal().name(), alert.arguments());
-    }
-
-    private String text(String reason, List<Object> values) {
-        Object[] arguments = values.stream().map(this::format).toArray();
-        return messages.getMessage("health.reason." + reason, arguments, LocaleContextHolder.getLocale());
-    }
-
-    private Object format(Object argument) {
-        if (argument instanceof LocalDate day) {
-            return moments.day(day);
-        }
-        return argument instanceof BigDecimal amount ? amounts.of(amount) : argument;
     }
 }

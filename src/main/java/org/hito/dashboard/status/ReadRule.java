@@ -9,12 +9,14 @@ record ReadRule(Kind kind, @Nullable UUID project) {
 
     enum Kind {
         INITIATIVE,
+        COUNCIL,
         YEAR,
         PROJECT,
         TEAM
     }
 
     static final ReadRule INITIATIVE = new ReadRule(Kind.INITIATIVE, null);
+    static final ReadRule COUNCIL = new ReadRule(Kind.COUNCIL, null);
     static final ReadRule YEAR = new ReadRule(Kind.YEAR, null);
     static final ReadRule TEAM = new ReadRule(Kind.TEAM, null);
 
@@ -26,6 +28,7 @@ record ReadRule(Kind kind, @Nullable UUID project) {
     boolean alwaysAllows(Sight sight) {
         return switch (kind) {
             case INITIATIVE -> true;
+            case COUNCIL -> sight != Sight.ADVISER;
             case YEAR -> sight != Sight.BODY;
             case PROJECT, TEAM -> !sight.submittedOnly();
         };

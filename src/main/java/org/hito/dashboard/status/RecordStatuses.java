@@ -131,8 +131,7 @@ public class RecordStatuses {
         }
 
         RecordStatus action(RunningYear year, YearAction action) {
-            String url = "/initiatives/%s/years/%s#action-%s"
-                    .formatted(facts.initiative().id(), year.year().number(), action.id());
+            String url = facts.url(action);
             String state = "report.action." + year.stateOf(action, calendar.today());
             return status(
                     action.id(),

@@ -2,8 +2,10 @@ package org.hito.dashboard.status;
 
 import java.time.LocalDate;
 import java.util.List;
-import java.util.UUID;
+import java.util.Objects;
+import org.hito.council.round.StalledVotes.StalledVote;
 import org.hito.finance.totals.FundingSummary;
+import org.hito.initiative.DateMoves;
 import org.hito.initiative.Initiative;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
@@ -24,9 +26,12 @@ record StatusFacts(
         List<ReadIndicator> indicators,
         FundingSummary funding,
         List<RunningProject> projects,
-        List<OverdueTask> tasks) {
+        List<OverdueTask> tasks,
+        List<Vote> votes,
+        DateMoves.Moves moves) {
 
-    record OverdueTask(UUID initiative, @Nullable UUID project, String element, LocalDate due) {}
+    /** @param day of the first lapse or, for an adjourned matter, the last day for taking it up again */
+    record Vote(StalledVote matter, LocalDate day) {}
 
     /** The actions of the running year. They count once the council has approved the plan. */
     List<YearAction> actions() {
@@ -43,5 +48,21 @@ record StatusFacts(
                     case FUNDING -> !funding.totals().isEmpty();
                     case PROJECTS -> !projects.isEmpty();
                 };
+    }
+
+    String url() {
+        return "/initiatives/" + initiative.id();
+    }
+
+    String url(YearAction action) {
+        return yearUrl() + "#action-" + action.id();
+    }
+
+    String yearUrl() {
+        return url() + "/years/" + Objects.requireNonNull(year).year().number();
+    }
+
+    String milestonesUrl() {
+        return url() + "#plan-title";
     }
 }

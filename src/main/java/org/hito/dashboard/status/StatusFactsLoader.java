@@ -2,26 +2,29 @@ package org.hito.dashboard.status;
 
 import static java.util.stream.Collectors.groupingBy;
 
-import java.sql.Timestamp;
+import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
-import org.hito.dashboard.status.StatusFacts.OverdueTask;
+import org.hito.council.round.StalledVotes;
+import org.hito.council.round.StalledVotes.StalledVote;
+import org.hito.dashboard.next.Charges;
+import org.hito.dashboard.status.StatusFacts.Vote;
 import org.hito.finance.totals.FundingSummaries;
 import org.hito.finance.totals.FundingSummary;
+import org.hito.initiative.DateMoves;
 import org.hito.initiative.Initiative;
 import org.hito.operation.year.RunningYear;
 import org.hito.operation.year.RunningYears;
-import org.hito.operation.year.YearModel;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.ReadOnce;
-import org.hito.project.register.ProjectModels;
 import org.hito.project.register.RunningProject;
 import org.hito.project.register.RunningProjects;
 import org.hito.results.reading.ReadIndicator;
 import org.hito.results.reading.ReadIndicators;
-import org.springframework.jdbc.core.simple.JdbcClient;
+import org.hito.workflow.task.InboxTasks;
 import org.springframework.stereotype.Component;
 
 /** Loads the facts of any number of initiatives, with one statement per kind of record. */
@@ -32,22 +35,31 @@ class StatusFactsLoader {
     private final ReadIndicators indicators;
     private final FundingSummaries funding;
     private final RunningProjects projects;
-    private final JdbcClient jdbc;
+    private final InboxTasks tasks;
     private final CommunityCalendar calendar;
+    private final StalledVotes votes;
+    private final Charges charges;
+    private final DateMoves moves;
 
     StatusFactsLoader(
             RunningYears years,
             ReadIndicators indicators,
             FundingSummaries funding,
             RunningProjects projects,
-            JdbcClient jdbc,
-            CommunityCalendar calendar) {
+            InboxTasks tasks,
+            CommunityCalendar calendar,
+            StalledVotes votes,
+            Charges charges,
+            DateMoves moves) {
         this.years = years;
         this.indicators = indicators;
         this.funding = funding;
         this.projects = projects;
-        this.jdbc = jdbc;
+        this.tasks = tasks;
         this.calendar = calendar;
+        this.votes = votes;
+        this.charges = charges;
+        this.moves = moves;
     }
 
     List<StatusFacts> load(List<Initiative> initiatives) {
@@ -68,7 +80,11 @@ class StatusFactsLoader {
         Map<UUID, List<RunningProject>> projectsOf = running.stream().collect(groupingBy(RunningProject::initiative));
         Map<UUID, FundingSummary> fundingOf =
                 funding.of(initiatives.stream().map(Initiative::id).toList());
-        Map<UUID, List<OverdueTask>> tasksOf = yearOf.isEmpty() && running.isEmpty() ? Map.of() : overdueTasks(open);
+        Map<UUID, List<OverdueTask>> tasksOf = overdueTasks(open).stream()
+                .collect(groupingBy(it -> Objects.requireNonNull(it.row().initiative())));
+        Map<UUID, List<Vote>> votesOf = votes.of(open).stream().map(this::vote).collect(groupingBy(it -> it.matter()
+                .initiative()));
+        Map<UUID, DateMoves.Moves> movesOf = moves.inAll(open);
         return initiatives.stream()
                 .map(it -> new StatusFacts(
                         it,
@@ -76,28 +92,22 @@ class StatusFactsLoader {
                         indicatorsOf.getOrDefault(it.id(), List.of()),
                         Objects.requireNonNull(fundingOf.get(it.id())),
                         projectsOf.getOrDefault(it.id(), List.of()),
-                        tasksOf.getOrDefault(it.id(), List.of())))
+                        tasksOf.getOrDefault(it.id(), List.of()),
+                        votesOf.getOrDefault(it.id(), List.of()),
+                        movesOf.getOrDefault(it.id(), DateMoves.Moves.NONE)))
                 .toList();
     }
 
-    private Map<UUID, List<OverdueTask>> overdueTasks(List<UUID> initiatives) {
-        return jdbc
-                .sql(
-                        """
-                        SELECT initiative, project, element, due FROM inbox_task_view
-                        WHERE initiative = ANY (?) AND state = 'OPEN' AND NOT held AND due < ? AND process IN (?, ?, ?, ?)
-                        ORDER BY due, id
-                        """)
-                .param(initiatives.toArray(UUID[]::new))
-                .param(Timestamp.from(calendar.startOf(calendar.today())))
-                .params(YearModel.ID, ProjectModels.GATING, ProjectModels.STAGE, ProjectModels.GATE)
-                .query((row, n) -> new OverdueTask(
-                        row.getObject("initiative", UUID.class),
-                        row.getObject("project", UUID.class),
-                        row.getString("element"),
-                        calendar.dayOf(row.getTimestamp("due").toInstant())))
-                .list()
-                .stream()
-                .collect(groupingBy(OverdueTask::initiative));
+    List<OverdueTask> overdueTasks(Collection<UUID> initiatives) {
+        Instant midnight = calendar.startOf(calendar.today());
+        return tasks.openIn(initiatives).stream()
+                .filter(it -> !it.held() && it.due() != null && it.due().isBefore(midnight))
+                .map(it -> new OverdueTask(it, calendar.dayOf(Objects.requireNonNull(it.due()))))
+                .toList();
+    }
+
+    private Vote vote(StalledVote matter) {
+        Instant from = matter.lapses() > 0 ? matter.since() : charges.deadline(matter.since());
+        return new Vote(matter, calendar.dayOf(from));
     }
 }

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param totals one entry per currency, starting with the currency of the resource plan
  * @param overdue pledges past their due date, oldest first, including pledges to projects
+ * @param rescheduled outstanding pledges whose due date has been moved
  */
-public record FundingSummary(List<CurrencyTotals> totals, List<Contribution> overdue) {
+public record FundingSummary(List<CurrencyTotals> totals, List<Contribution> overdue, List<Contribution> rescheduled) {
 
     static FundingSummary of(@Nullable ResourcePlan plan, List<Contribution> all, LocalDate today) {
         List<Contribution> overdue = all.stream()
@@ -38,7 +39,10 @@ public record FundingSummary(List<CurrencyTotals> totals, List<Contribution> ove
                                 .reduce(BigDecimal.ZERO, BigDecimal::add)),
                         Sum.of(forProjects(all, currency))))
                 .toList();
-        return new FundingSummary(totals, overdue);
+        List<Contribution> rescheduled = all.stream()
+                .filter(it -> it.firstDue() != null && it.outstanding().signum() > 0)
+                .toList();
+        return new FundingSummary(totals, overdue, rescheduled);
     }
 
     static List<Contribution> operating(Collection<Contribution> all, String currency) {

@@ -75,6 +75,6 @@ public class IndicatorWords {
     }
 
     private String amount(@Nullable BigDecimal value) {
-        return value == null ? "" : amounts.of(value);
+        return value == null ? "" : amounts.number(value);
     }
 }

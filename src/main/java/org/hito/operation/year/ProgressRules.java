@@ -47,9 +47,16 @@ public class ProgressRules {
                 () -> end != null && end.isBefore(action.start())
                         ? List.of(FieldError.notBefore("end", action.start()))
                         : List.of());
+        // The page always sends the field, so only API clients can move a date without a reason.
+        boolean explained = end != null && !end.equals(action.end()) && sent.grounds() != null;
+        String grounds = explained ? check.line("grounds", sent.grounds(), LONGEST_NOTE) : null;
         check.validate();
         return new Told(
-                sent.progress() == null ? 0 : sent.progress(), note, end, Boolean.TRUE.equals(sent.following()));
+                sent.progress() == null ? 0 : sent.progress(),
+                note,
+                end,
+                Boolean.TRUE.equals(sent.following()),
+                grounds);
     }
 
     /** An action begins with the baseline of its indicator. */

@@ -17,6 +17,7 @@ import org.hito.operation.plan.ActionMove;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.plan.YearActions;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Doubts;
 import org.hito.platform.Permission;
 import org.hito.platform.WorkingDays;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +41,14 @@ public class TellAction
      * @param note null leaves what was said before
      * @param end another last day, or null
      * @param following whether what waits for the action moves as well
+     * @param grounds why the end moves, or null
      */
-    public record Told(int progress, @Nullable String note, @Nullable LocalDate end, boolean following) {}
+    public record Told(
+            int progress,
+            @Nullable String note,
+            @Nullable LocalDate end,
+            boolean following,
+            @Nullable String grounds) {}
 
     static final String NAME = "tell-action";
 
@@ -55,6 +62,7 @@ public class TellAction
     private final ActionAccess access;
     private final ProgressRules rules;
     private final ReadYear read;
+    private final Doubts doubts;
 
     TellAction(
             Years years,
@@ -66,7 +74,8 @@ public class TellAction
             Trail trail,
             ActionAccess access,
             ProgressRules rules,
-            ReadYear read) {
+            ReadYear read,
+            Doubts doubts) {
         this.years = years;
         this.actions = actions;
         this.start = start;
@@ -77,6 +86,7 @@ public class TellAction
         this.access = access;
         this.rules = rules;
         this.read = read;
+        this.doubts = doubts;
     }
 
     @Override
@@ -100,7 +110,8 @@ public class TellAction
                 EditField.of(
                         "plannedEnd", "conflict.action-end", subject.action().end()),
                 EditField.of("note", "operation.tell.note", null),
-                EditField.of("end", "operation.tell.end", null));
+                EditField.of("end", "operation.tell.end", null),
+                EditField.of("grounds", "operation.tell.grounds", null));
     }
 
     @Override
@@ -126,7 +137,11 @@ public class TellAction
                             "end",
                             move.before().end().toString(),
                             move.after().end().toString())
-                    .with("date", move.after().end().toString()));
+                    .with("date", move.after().end().toString())
+                    .with("grounds", told.grounds()));
+            if (told.grounds() == null) {
+                doubts.raise("MOVED_WITHOUT_REASON");
+            }
         }
         keep(year, id, told.progress(), told.note(), "operation.action-told");
         return None.NONE;

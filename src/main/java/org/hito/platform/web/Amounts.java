@@ -23,6 +23,11 @@ public class Amounts {
         return written(rounded, rounded.stripTrailingZeros().scale() > 0 ? DECIMALS : 0);
     }
 
+    /** A measured value, which unlike money has no trailing zeros: "11,5". */
+    public String number(BigDecimal value) {
+        return written(value, 0);
+    }
+
     /** For a stored text that others read in another language. Spaces group the digits, because 11,800 and 11.800 swap meanings. */
     public String unambiguous(BigDecimal amount) {
         return of(amount).replaceAll("[.,](?=\\d{3})", "\u00a0");

@@ -29,6 +29,8 @@ import org.hito.audit.Comparison.Row;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import org.hito.workflow.engine.Decisions.Rule;
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.InputStreamSource;
 import org.springframework.data.relational.core.mapping.Table;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentLruCache;
@@ -79,6 +81,30 @@ class CamundaDecisions implements Decisions {
     public Table latest(String decision) {
         DecisionDefinition definition = newest(decision);
         return inputs -> evaluate(definition, inputs);
+    }
+
+    @Override
+    public Table latestWithDefaults(String decision, String resource, String key) {
+        DecisionDefinition definition = newest(decision);
+        Known deployed = known(definition);
+        return inputs -> evaluate(
+                definition,
+                names(deployed.table, String.valueOf(inputs.get(key))) ? deployed : shipped(decision, resource),
+                inputs);
+    }
+
+    private Known shipped(String decision, String resource) {
+        return parsed.computeIfAbsent(resource, it -> parse(new ClassPathResource(it), decision));
+    }
+
+    /** Whether a condition of some row contains the value as a string literal. */
+    private static boolean names(DmnDecision decision, String value) {
+        String literal = '"' + value + '"';
+        return decision.getDecisionLogic() instanceof DmnDecisionTableImpl table
+                && table.getRules().stream()
+                        .flatMap(it -> it.getConditions().stream())
+                        .map(DmnExpressionImpl::getExpression)
+                        .anyMatch(it -> it != null && it.contains(literal));
     }
 
     @Override
@@ -134,11 +160,15 @@ class CamundaDecisions implements Decisions {
     }
 
     private Known known(DecisionDefinition definition) {
-        return parsed.computeIfAbsent(definition.getId(), id -> parse(id, definition.getKey()));
+        return parsed.computeIfAbsent(
+                definition.getId(), id -> parse(() -> repository.getDecisionModel(id), definition.getKey()));
     }
 
     private Evaluation evaluate(DecisionDefinition definition, Map<String, Object> inputs) {
-        Known known = known(definition);
+        return evaluate(definition, known(definition), inputs);
+    }
+
+    private Evaluation evaluate(DecisionDefinition definition, Known known, Map<String, Object> inputs) {
         Asked asked = new Asked(known, Collections.unmodifiableMap(new LinkedHashMap<>(inputs)));
         return new Evaluation(
                 definition.getKey(),
@@ -157,8 +187,8 @@ class CamundaDecisions implements Decisions {
         }
     }
 
-    private Known parse(String definition, String decision) {
-        try (InputStream stream = repository.getDecisionModel(definition)) {
+    private Known parse(InputStreamSource source, String decision) {
+        try (InputStream stream = source.getInputStream()) {
             byte[] model = stream.readAllBytes();
             return new Known(
                     acceptingAnyNumber(engine.parseDecision(decision, new ByteArrayInputStream(model))),

@@ -41,6 +41,15 @@ public interface Decisions {
     /** The newest version of a table, whichever process uses it. */
     Table latest(String decision);
 
+    /**
+     * The newest version of a table, completed by the one that ships with Hito. The shipped table answers whenever no row of the newest
+     * one names the value of the key input. A row that matches every value names none.
+     *
+     * @param resource the class path of the shipped table
+     * @param key an input of type string
+     */
+    Table latestWithDefaults(String decision, String resource, String key);
+
     /** Whether the newest version of a table has a column that reads this input. */
     boolean reads(String decision, String input);
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.identity.PeopleRegister;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.ReadOnce;
 import org.hito.workflow.engine.Processes;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;
@@ -163,8 +164,10 @@ public class InboxTasks {
     /** The same of several initiatives, by due date. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<TaskRow> openIn(Collection<UUID> initiatives) {
-        return table.openIn(initiatives);
+        return ReadOnce.read(new OpenIn(Set.copyOf(initiatives)), () -> table.openIn(initiatives));
     }
+
+    private record OpenIn(Set<UUID> initiatives) {}
 
     /** Whom tasks are for, by their ids, as models name them: {@code director@<initiative>}, {@code chair@<body>}. */
     @Transactional(propagation = Propagation.SUPPORTS)

@@ -115,7 +115,7 @@ class GuidedChangesIT extends ReleaseTestBase {
 
         send(change(status, "1-2", "value=7", "rules[0].description=Hito vencido"), 302);
 
-        assertThat(text(status)).containsOnlyOnce("&gt;= 7").contains("&gt;= 1<");
+        assertThat(text(status)).containsOnlyOnce("&gt; 7").contains("&gt; 30<");
         assertThat(releases.problems(draft)).isEmpty();
     }
 

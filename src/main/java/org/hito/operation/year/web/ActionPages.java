@@ -106,7 +106,7 @@ class ActionPages {
             model.addAttribute("action", subject.action());
             return PAGE;
         }
-        return show(subject, new SentProgress(subject.action().progress(), null, null, true, null), model);
+        return show(subject, new SentProgress(subject.action().progress(), null, null, true, null, null), model);
     }
 
     @PostMapping
@@ -118,11 +118,12 @@ class ActionPages {
             @RequestParam(required = false) @Nullable String note,
             @RequestParam(required = false) @Nullable String end,
             @RequestParam(defaultValue = "false") boolean following,
+            @RequestParam(defaultValue = "") String grounds,
             HttpServletResponse response,
             Model model,
             RedirectAttributes flash) {
         Place place = Place.of(id, year, action);
-        SentProgress sent = new SentProgress(progress, note, end, following, null);
+        SentProgress sent = new SentProgress(progress, note, end, following, grounds, null);
         try {
             commands.run(TellAction.class, place.target(), sent);
         } catch (FormInvalid invalid) {
@@ -146,14 +147,16 @@ class ActionPages {
             @RequestParam(required = false) @Nullable String note,
             @RequestParam(required = false) @Nullable String end,
             @RequestParam(defaultValue = "false") boolean following,
+            @RequestParam(defaultValue = "") String grounds,
             Model model) {
         Place place = Place.of(id, year, action);
-        SentProgress sent = new SentProgress(progress, note, end, following, null);
+        SentProgress sent = new SentProgress(progress, note, end, following, grounds, null);
         PlannedAction subject = find(place);
         model.addAttribute("previewing", true);
         try {
-            List<ActionPreview.MovedAction> moves =
-                    ActionPreview.of(tell.preview(subject, sent)).moves();
+            List<ActionPreview.MovedAction> moves = ActionPreview.of(
+                            tell.preview(subject, new SentProgress(progress, note, end, following, null, null)))
+                    .moves();
             model.addAttribute("moves", moves);
             moves.stream()
                     .findFirst()

@@ -57,7 +57,11 @@ class OwnerPages {
     String read(@PathVariable String secret, HttpServletResponse response, Model model) {
         ActionLinks.Opened opened = links.open(secret);
         return show(
-                secret, opened, new SentProgress(opened.action().progress(), null, null, false, null), response, model);
+                secret,
+                opened,
+                new SentProgress(opened.action().progress(), null, null, false, null, null),
+                response,
+                model);
     }
 
     @PostMapping
@@ -71,7 +75,7 @@ class OwnerPages {
             HttpServletResponse response,
             Model model) {
         ActionLinks.Opened opened = links.open(secret);
-        SentProgress sent = new SentProgress(progress, note, null, false, null);
+        SentProgress sent = new SentProgress(progress, note, null, false, null, null);
         try {
             var told = rules.read(opened.year(), opened.action(), sent);
             links.tell(secret, told.progress(), told.note());

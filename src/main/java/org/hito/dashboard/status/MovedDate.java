@@ -1,0 +1,114 @@
+package org.hito.dashboard.status;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.hito.initiative.DateMove;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSourceResolvable;
+
+/**
+ * A record whose due date differs from its first one.
+ *
+ * @param name an argument for {@link StatusTexts}
+ * @param moves oldest first
+ */
+record MovedDate(Kind kind, Object name, LocalDate due, boolean done, List<DateMove> moves, ReadRule rule, String url)
+        implements StatusLine {
+
+    enum Kind {
+        MILESTONE(Signal.MILESTONE_POSTPONED),
+        ACTION(Signal.ACTION_POSTPONED),
+        /** A pledge's new date is a new agreement with the contributor, so it raises no signal. */
+        PLEDGE(null);
+
+        private final @Nullable Signal signal;
+
+        Kind(@Nullable Signal signal) {
+            this.signal = signal;
+        }
+    }
+
+    /** Those of the open milestones, the running year and the outstanding pledges. */
+    static List<MovedDate> find(StatusFacts facts) {
+        return Stream.of(milestones(facts), actions(facts), pledges(facts))
+                .flatMap(it -> it)
+                .filter(it -> !it.moves.isEmpty() && !it.first().equals(it.due))
+                .toList();
+    }
+
+    private static Stream<MovedDate> milestones(StatusFacts facts) {
+        return facts.initiative().milestones().stream()
+                .filter(it -> !it.status().approved())
+                .map(it -> new MovedDate(
+                        Kind.MILESTONE,
+                        it.phase(),
+                        it.planned(),
+                        false,
+                        facts.moves().ofMilestone(it.phase()),
+                        ReadRule.COUNCIL,
+                        facts.milestonesUrl()));
+    }
+
+    private static Stream<MovedDate> actions(StatusFacts facts) {
+        return facts.actions().stream()
+                .map(it -> new MovedDate(
+                        Kind.ACTION,
+                        it.name(),
+                        it.end(),
+                        it.done(),
+                        facts.moves().of(it.id()),
+                        ReadRule.YEAR,
+                        facts.url(it)));
+    }
+
+    private static Stream<MovedDate> pledges(StatusFacts facts) {
+        return facts.funding().rescheduled().stream().flatMap(it -> Stream.ofNullable(it.due())
+                .map(due -> new MovedDate(
+                        Kind.PLEDGE,
+                        it.contributor(),
+                        due,
+                        false,
+                        facts.moves().of(it.id()),
+                        ReadRule.TEAM,
+                        "/contributions/" + it.id())));
+    }
+
+    LocalDate first() {
+        return moves.get(0).from();
+    }
+
+    /** The reason for the latest move. */
+    @Nullable
+    String grounds() {
+        return moves.get(moves.size() - 1).grounds();
+    }
+
+    /** A date that was missed and then moved stays an alert until the work is done. Its extent counts from the missed date. */
+    Optional<Alert> alert(LocalDate today) {
+        Signal signal = kind.signal;
+        if (signal == null || done) {
+            return Optional.empty();
+        }
+        return moves.stream()
+                .filter(DateMove::wasOverdue)
+                .findFirst()
+                .map(it -> Alert.overdue(signal, it.from(), today, rule, url, name, due, reason()));
+    }
+
+    @Override
+    public String key() {
+        return "health.moved." + kind;
+    }
+
+    @Override
+    public List<Object> arguments() {
+        return List.of(first(), name, due, reason());
+    }
+
+    private MessageSourceResolvable reason() {
+        String grounds = grounds();
+        return grounds == null ? StatusTexts.phrase("moved.no-grounds") : StatusTexts.phrase("moved.grounds", grounds);
+    }
+}

@@ -1,0 +1,79 @@
+package org.hito.dashboard.status;
+
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import org.hito.council.item.ItemTitles;
+import org.hito.council.round.StalledVotes.StalledVote;
+import org.hito.initiative.Phase;
+import org.hito.platform.web.Amounts;
+import org.hito.platform.web.Moments;
+import org.hito.results.reading.ReadIndicator;
+import org.hito.workflow.task.TaskNames;
+import org.hito.workflow.task.TaskRow;
+import org.springframework.context.MessageSource;
+import org.springframework.context.MessageSourceResolvable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.context.support.DefaultMessageSourceResolvable;
+import org.springframework.stereotype.Component;
+
+/** Writes status lines in the reader's language. */
+@Component
+class StatusTexts {
+
+    private final MessageSource messages;
+    private final Moments moments;
+    private final Amounts amounts;
+    private final TaskNames taskNames;
+    private final ItemTitles titles;
+
+    StatusTexts(MessageSource messages, Moments moments, Amounts amounts, TaskNames taskNames, ItemTitles titles) {
+        this.messages = messages;
+        this.moments = moments;
+        this.amounts = amounts;
+        this.taskNames = taskNames;
+        this.titles = titles;
+    }
+
+    /** An argument that is a message itself. */
+    static MessageSourceResolvable phrase(String key, Object... arguments) {
+        return new DefaultMessageSourceResolvable(new String[] {key}, arguments);
+    }
+
+    String of(StatusLine line) {
+        return of(line.key(), line.arguments());
+    }
+
+    String of(String key, List<Object> values) {
+        return messages.getMessage(key, values.stream().map(this::format).toArray(), LocaleContextHolder.getLocale());
+    }
+
+    private Object format(Object argument) {
+        if (argument instanceof LocalDate day) {
+            return moments.day(day);
+        } else if (argument instanceof BigDecimal amount) {
+            return amounts.of(amount);
+        } else if (argument instanceof Phase phase) {
+            return of("health.milestone." + phase, List.of());
+        } else if (argument instanceof TaskRow task) {
+            return taskNames.of(task);
+        } else if (argument instanceof StalledVote vote) {
+            return titles.say(vote.title());
+        } else if (argument instanceof ReadIndicator read) {
+            return comparison(read);
+        }
+        return argument;
+    }
+
+    /** Empty if a regional table rates an indicator that lacks one of the two values. */
+    private String comparison(ReadIndicator read) {
+        return read.last() == null || read.expected() == null
+                ? ""
+                : of(
+                        "health.comparison",
+                        List.of(
+                                amounts.number(read.last().value()),
+                                amounts.number(read.expected()),
+                                read.indicator().unit()));
+    }
+}
