@@ -7,7 +7,7 @@ const ID_REFERENCES = ["for", "form", "list", "aria-labelledby", "aria-described
 document.querySelectorAll(".page-part").forEach((part, index) => {
   const body = part.querySelector(".page-part-body");
   const link = body.querySelector("a");
-  part.addEventListener("toggle", async () => {
+  const load = async () => {
     if (!part.open || !link.isConnected || body.ariaBusy) return;
     body.ariaBusy = "true";
     const page = await read(link.href);
@@ -21,7 +21,9 @@ document.querySelectorAll(".page-part").forEach((part, index) => {
     htmx.process(body);
     htmx.trigger(body, "htmx:load");
     if (part.contains(document.activeElement)) part.scrollIntoView({ block: "nearest" });
-  });
+  };
+  part.addEventListener("toggle", load);
+  load();
   document.querySelectorAll(".part-links a")[index]?.addEventListener("click", (event) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();

@@ -17,7 +17,15 @@ public final class InitiativeMenu {
     /** @param label message key */
     public record Link(String url, String label, boolean current) {}
 
-    private record Location(SectionPage page, Destination open) {}
+    /** @param label message key */
+    public record Part(String url, String label, boolean startsOpen) {}
+
+    private record Location(SectionPage page, Destination open) {
+
+        boolean unfolds(Destination other) {
+            return open.equals(page) && other instanceof PagePart part && part.startsOpen();
+        }
+    }
 
     private final List<Destination> declared;
     private final SectionPage.Reader reader;
@@ -48,11 +56,11 @@ public final class InitiativeMenu {
     }
 
     /** The rest of the page at this path: its main content and its parts, except the one that is open. */
-    public List<Link> folded(String path) {
+    public List<Part> otherParts(String path) {
         return locate(path).stream()
-                .flatMap(here -> contents(here.page()).filter(it -> !it.equals(here.open())))
-                .filter(this::isVisible)
-                .map(it -> link(it, false))
+                .flatMap(here -> contents(here.page())
+                        .filter(it -> !it.equals(here.open()) && isVisible(it))
+                        .map(it -> new Part(url(it), it.label(), here.unfolds(it))))
                 .toList();
     }
 

@@ -17,7 +17,8 @@ public record PagePart(
         String label,
         Function<Initiative, String> url,
         Predicate<Reader> condition,
-        List<String> included)
+        List<String> included,
+        boolean startsOpen)
         implements Destination {
 
     /** @param suffix what follows {@code /initiatives/<id>} in the part's path */
@@ -26,14 +27,19 @@ public record PagePart(
     }
 
     public static PagePart of(String host, int order, String label, Function<Initiative, String> url) {
-        return new PagePart(host, order, label, url, reader -> true, List.of());
+        return new PagePart(host, order, label, url, reader -> true, List.of(), false);
     }
 
     public PagePart when(Predicate<Reader> required) {
-        return new PagePart(host, order, label, url, condition.and(required), included);
+        return new PagePart(host, order, label, url, condition.and(required), included, startsOpen);
     }
 
     public PagePart including(String... suffixes) {
-        return new PagePart(host, order, label, url, condition, List.of(suffixes));
+        return new PagePart(host, order, label, url, condition, List.of(suffixes), startsOpen);
+    }
+
+    /** For a short part of a short page: it unfolds as soon as the host page opens. */
+    public PagePart unfolded() {
+        return new PagePart(host, order, label, url, condition, included, true);
     }
 }

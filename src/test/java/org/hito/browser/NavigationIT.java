@@ -13,6 +13,7 @@ import org.hito.testing.DemoTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -45,12 +46,12 @@ class NavigationIT {
 
     @ParameterizedTest
     @CsvSource({"director,true", "secretary,true", "auditor,true", "chair,false", "advisor1,false"})
-    void everyPageOfAnOperatingInitiativeIsTwoClicksFromItsOverview(String user, boolean seesWork) {
+    void everyPageOfAnOperatingInitiativeIsLinkedFromItsSections(String user, boolean seesWork) {
         String initiative = initiative("Energía Eléctrica");
         PlainVisitor visitor = visitor(user);
         List<String> sections = visitor.open(initiative).links("sections");
 
-        Set<String> pages = follow(visitor, sections);
+        Set<String> pages = withParts(visitor, follow(visitor, sections));
 
         assertThat(sections).hasSize(7).startsWith(initiative, initiative + "/years");
         assertThat(pages).contains(initiative + "/results", initiative + "/agreement", initiative + "/networks");
@@ -65,7 +66,39 @@ class NavigationIT {
         List<String> sections = visitor.open(initiative).links("sections");
 
         assertThat(sections).hasSize(7).startsWith(initiative, initiative + plan);
-        assertThat(follow(visitor, sections)).isNotEmpty().doesNotContain(initiative + "/years");
+        assertThat(withParts(visitor, follow(visitor, sections))).isNotEmpty().doesNotContain(initiative + "/years");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"director", "professional", "secretary", "auditor", "chair", "advisor1"})
+    void anInitiativeHasAboutTwentyPagesAndAtMostFourInASection(String user) {
+        PlainVisitor visitor = visitor(user);
+        List<Integer> pages = visitor.open(initiative("Energía Eléctrica")).links("sections").stream()
+                .map(section ->
+                        Math.max(1, visitor.open(section).links("sub-menu").size()))
+                .toList();
+
+        assertThat(pages).hasSize(7).allMatch(count -> count <= 4);
+        assertThat(pages.stream().mapToInt(Integer::intValue).sum()).isLessThanOrEqualTo(21);
+    }
+
+    @Test
+    void everyReleasedUrlOpensInsideTheInitiative() {
+        String initiative = initiative("Energía Eléctrica");
+        PlainVisitor visitor = visitor("director");
+        String released =
+                """
+                years dossier results todos goals communications continuity drill projects groups actors enrolments business-base needs
+                services encounters directory deals networks anchors markets map funding movements commitments statements council direction
+                agreement founding representation requests letters assessments publications history comments diagram migration proof
+                """;
+        for (String suffix : released.split("\\s+")) {
+            check(visitor, initiative + "/" + suffix);
+            assertThat(visitor.links("sub-menu")).as(suffix).isNotEmpty();
+            assertThat(visitor.links("sub-menu").contains(initiative))
+                    .as(suffix)
+                    .isEqualTo(suffix.equals("todos"));
+        }
     }
 
     @Test
@@ -122,6 +155,26 @@ class NavigationIT {
             for (String page : visitor.links("sub-menu")) {
                 if (opened.add(page)) {
                     check(visitor, page);
+                }
+            }
+        }
+        return opened;
+    }
+
+    /** Opens the parts of these pages too. A part that shows the initiative's frame must lead back to its page. */
+    private static Set<String> withParts(PlainVisitor visitor, Set<String> pages) {
+        Set<String> opened = new LinkedHashSet<>(pages);
+        for (String page : pages) {
+            List<String> parts = visitor.open(page).links("part-links");
+            assertThat(visitor.links("page-parts")).as(page).isEqualTo(parts);
+            for (String part : parts) {
+                assertThat(opened.add(part)).as("%s has one home", part).isTrue();
+                check(visitor, part);
+                if (!visitor.links("sections").isEmpty()) {
+                    assertThat(visitor.links("page-parts"))
+                            .as(part)
+                            .startsWith(page)
+                            .doesNotContain(part);
                 }
             }
         }

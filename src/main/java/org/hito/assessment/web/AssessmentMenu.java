@@ -15,7 +15,9 @@ class AssessmentMenu {
 
     @Bean
     PagePart assessmentsPart() {
-        return PagePart.of("/continuity", 20, "assessment.list", "/assessments").when(SectionPage.Reader::seesWork);
+        return PagePart.of("/continuity", 20, "assessment.list", "/assessments")
+                .unfolded()
+                .when(SectionPage.Reader::seesWork);
     }
 
     @Bean

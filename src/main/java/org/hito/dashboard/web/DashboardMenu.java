@@ -92,6 +92,7 @@ class DashboardMenu {
     @Bean
     PagePart drillPart() {
         return PagePart.of("/continuity", 10, "menu.initiative.drill", "/drill")
+                .unfolded()
                 .when(reader -> reader.initiative().status().open());
     }
 

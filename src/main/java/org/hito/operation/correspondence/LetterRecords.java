@@ -73,7 +73,9 @@ class LetterRecords implements RecordDeclaration {
 
     @Bean
     static PagePart lettersPart() {
-        return PagePart.of("/representation", 10, "letters.title", "/letters").when(SectionPage.Reader::seesWork);
+        return PagePart.of("/representation", 10, "letters.title", "/letters")
+                .unfolded()
+                .when(SectionPage.Reader::seesWork);
     }
 
     @Override

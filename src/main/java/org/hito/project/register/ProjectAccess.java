@@ -263,10 +263,10 @@ public class ProjectAccess {
         return seesWork(access.sight(initiatives.get(initiative)));
     }
 
-    /** Whether they are told to the acting person. */
-    public boolean seesGroups(UUID initiative) {
-        return seesWorkOf(initiative)
-                || myGroups().stream().anyMatch(it -> it.initiative().equals(initiative));
+    /** True for a member of a working group who is neither in the team nor an auditor. */
+    public boolean seesOnlyOwnGroups(UUID initiative) {
+        return !seesWorkOf(initiative)
+                && myGroups().stream().anyMatch(it -> it.initiative().equals(initiative));
     }
 
     private boolean runs(UUID initiative) {

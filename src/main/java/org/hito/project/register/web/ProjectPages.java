@@ -75,7 +75,7 @@ class ProjectPages {
             Model model) {
         UUID initiative = Ids.ofInitiative(id);
         model.addAttribute("shown", frames.of(initiative));
-        model.addAttribute("seesGroups", access.seesGroups(initiative));
+        model.addAttribute("onlyOwnGroups", access.seesOnlyOwnGroups(initiative));
         model.addAttribute(
                 "mayPropose",
                 access.permissionToPropose(initiatives.get(initiative)).isGranted());
