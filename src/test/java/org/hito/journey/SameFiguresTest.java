@@ -169,7 +169,7 @@ class SameFiguresTest {
     void serviceIncomeIsTheSameOnTheFundingPageAndAmongTheCharges() {
         String id = energy();
         String income =
-                between(page("director", "/initiatives/" + id + "/funding"), "id=\"services-title\"", "</section>");
+                between(page("director", "/initiatives/" + id + "/funding"), "id=\"services-title\"", "</details>");
         String charges = page("director", between(income, "href=\"", "\"").replace("&amp;", "&"));
 
         assertThat(amounts(income))

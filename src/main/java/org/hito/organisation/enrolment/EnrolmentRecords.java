@@ -115,11 +115,20 @@ class EnrolmentRecords implements RecordDeclaration {
                 .listedOn("/initiatives/{id}/enrolments")
                 .titledByNameOf("organisation", "organisation")
                 .shownOn(PageContent.initiative("/initiatives/{id}/enrolments", "enrolment"))
-                .shownOn(PageContent.known(
-                        "/initiatives/{id}/enrolments",
-                        "SELECT '/actors/' || organisation FROM enrolment WHERE initiative = :id",
-                        "organisation"))
+                .shownOn(PageContent.initiative("/initiatives/{id}/actors", "enrolment"))
+                .shownOn(organisationsOn("/initiatives/{id}/enrolments"))
+                .shownOn(organisationsOn("/initiatives/{id}/actors"))
                 .comparedBy(this::comparisons));
+    }
+
+    private static PageContent organisationsOn(String path) {
+        return PageContent.known(
+                path,
+                """
+                SELECT '/actors/' || organisation FROM enrolment WHERE initiative = :id
+                UNION SELECT '/actors/' || organisation FROM actor WHERE initiative = :id
+                """,
+                "organisation");
     }
 
     private static PublishedEvents enrolmentEvents() {

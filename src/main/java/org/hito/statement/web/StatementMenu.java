@@ -1,8 +1,7 @@
 package org.hito.statement.web;
 
 import org.hito.identity.Role;
-import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.SectionPage;
+import org.hito.initiative.PagePart;
 import org.hito.initiative.SectionPage.Reader;
 import org.hito.platform.MenuEntry;
 import org.hito.platform.MenuSection;
@@ -20,8 +19,7 @@ class StatementMenu {
     }
 
     @Bean
-    SectionPage statementsSectionPage() {
-        return SectionPage.of(InitiativeSection.FUNDING, 40, "statement.list", "/statements")
-                .when(Reader::seesWork);
+    PagePart statementsPart() {
+        return PagePart.of("/funding", 20, "statement.list", "/statements").when(Reader::seesWork);
     }
 }

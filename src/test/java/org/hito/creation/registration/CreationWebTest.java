@@ -263,7 +263,7 @@ class CreationWebTest {
         String path = "/initiatives/" + stage.initiative();
         UUID chair = scene.chair(stage);
         Cookie director = as.cookie(stage.director());
-        assertThat(page(200, get(path + "/actors").cookie(director))).contains("Aún no hay actores");
+        assertThat(page(200, get(path + "/actors").cookie(director))).contains("Aún no hay participantes");
         scene.work(stage);
         assertThat(page(200, get(path + "/dossier").cookie(director)))
                 .contains("Formular la hipótesis", "Texto verosímil");
@@ -284,7 +284,8 @@ class CreationWebTest {
                 .contains("register-initiative", "assess-environment", "submit-milestone");
         assertThat(JsonPath.<List<Boolean>>read(export, "$.submitted[*].intact"))
                 .containsExactly(true);
-        assertThat(page(200, get(path + "/actors").cookie(as.cookie(chair)))).contains("Falta", "Empresas");
+        assertThat(page(200, get(path + "/actors").cookie(as.cookie(chair))))
+                .contains("id=\"list-actors\"", "href=\"/actors/");
         String actors = api(200, chair, get("/api" + path + "/actors"), null);
         assertThat(JsonPath.<Boolean>read(actors, "$.kinds.complete")).isFalse();
         api(404, scene.person("stranger", null), get("/api" + path + "/dossier"), null);

@@ -112,6 +112,8 @@ class ListExportIT {
                 "/initiatives/{initiative}/needs",
                 "/initiatives/{initiative}/communications",
                 "/initiatives/{initiative}/enrolments",
+                "/initiatives/{initiative}/actors",
+                "/initiatives/{initiative}/funding",
                 "/services/{cluster_service}",
                 "/indicators/{results_indicator}",
                 "/contributions/{contribution}",

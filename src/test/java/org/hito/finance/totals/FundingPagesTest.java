@@ -112,6 +112,23 @@ class FundingPagesTest {
     }
 
     @Test
+    void overduePledgesComeFirstAndAreListedOnce() {
+        page(302, record("Alcaldía", "1200"));
+        page(302, record("Gobernación", "300"));
+        jdbc.sql("UPDATE contribution SET due = '2001-01-01' WHERE initiative = ? AND amount = 300")
+                .param(stage.initiative())
+                .update();
+
+        assertThat(page(200, get(path("?year=all"))))
+                .containsSubsequence("Gobernación", "Debe 300 COP", "Alcaldía")
+                .containsOnlyOnce("Gobernación")
+                .containsOnlyOnce("data-money=\"pledged\"");
+        assertThat(page(200, get(path("?overdue=true"))))
+                .contains("Gobernación")
+                .doesNotContain("Alcaldía");
+    }
+
+    @Test
     void theCouncilGetsOverduePledgesAsATotal() {
         page(302, record("Alcaldía", "1200"));
         page(302, record("Gobernación", "300"));

@@ -98,7 +98,7 @@ class CommitmentsTest {
         send(404, scene.registered(), get(path), null);
         String firm = JsonPath.read(right, "$.by.id");
         assertThat(Answer.of(mvc, 200, get("/actors/" + firm).cookie(as.cookie(stage.director()))))
-                .contains("No se cumplió", "0/1")
+                .contains("Incumplido", "0/1")
                 .as("once")
                 .containsOnlyOnce("Ayuda a la iniciativa");
     }
@@ -156,14 +156,14 @@ class CommitmentsTest {
                 mvc, 200, get(history + found.get(0).get("entry").get("seq")).with(as.visitor(auditor)));
         String before = history + found.get(0).get("before").get("seq");
         assertThat(corrected)
-                .contains("corrigió qué pasó con un compromiso de", "que sí cumplió", "<del>No se cumplió</del>")
+                .contains("corrigió qué pasó con un compromiso de", "que sí cumplió", "<del>Incumplido</del>")
                 .contains("<del>Cerró</del>", "href=\"" + before + "\"", "#commitment-" + id);
         assertThat(Answer.of(mvc, 200, get(before).with(as.visitor(auditor))))
                 .contains("no cumplió su compromiso")
                 .doesNotContain("corrigió", "Ver la versión anterior");
         assertThat(Answer.of(mvc, 200, get(initiative + "/commitments").with(as.visitor(auditor))))
                 .as("both entries tell what the table has")
-                .contains("Se cumplió")
+                .contains("Cumplido")
                 .doesNotContain("En el historial figura");
     }
 

@@ -94,7 +94,7 @@ class ChargeTest {
         assertThat(JsonPath.<List<Object>>read(funding, "$.sources")).isEmpty();
         for (String page : List.of(
                 "/actors/" + firm,
-                "/initiatives/" + stage.initiative() + "/services",
+                "/charges?status=&initiative=" + stage.initiative(),
                 "/charges",
                 "/charges/" + charge)) {
             assertThat(page(page)).as(page).contains("599,75 COP");

@@ -106,7 +106,7 @@ class AdmissionTest {
         assertThat(standing(stage)).startsWith("TO_COMPLETE");
         String of = "/api/initiatives/" + stage.initiative();
         String it = organisation().toString();
-        assertThat(served(409, stage)).contains("no tiene municipio", "Complete o corrija su ficha");
+        assertThat(served(409, stage)).contains("Falta el municipio", "Complete o corrija su ficha");
 
         // somebody takes part, so that there is a form to send
         named(stage, "Bello", true, "Hilos " + UUID.randomUUID());
@@ -201,7 +201,7 @@ class AdmissionTest {
 
         assertThat(JsonPath.<String>read(send(201, stage, post(propose), body), "$.standing"))
                 .isEqualTo("INCOMPLETE");
-        assertThat(page(stage)).contains("no tiene municipio").doesNotContain("se puede proponer de nuevo");
+        assertThat(page(stage)).contains("Falta el municipio").doesNotContain("se puede proponer de nuevo");
 
         send(
                 200,
@@ -209,7 +209,7 @@ class AdmissionTest {
                 put("/api/actors/" + organisation()),
                 made.replace("}}", ",\"municipality\":\"Envigado\"}}").formatted(firm, TAX_ID));
 
-        assertThat(page(stage)).contains("se puede proponer de nuevo").doesNotContain("no tiene municipio");
+        assertThat(page(stage)).contains("se puede proponer de nuevo").doesNotContain("Falta el municipio");
         assertThat(JsonPath.<String>read(send(201, stage, post(propose), body), "$.standing"))
                 .isEqualTo("REQUESTED");
         assertThat(JsonPath.<List<String>>read(send(200, stage, get(propose), null), "$.items[*].standing"))

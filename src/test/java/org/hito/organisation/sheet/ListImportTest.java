@@ -289,7 +289,7 @@ class ListImportTest {
                 upload,
                 list.csv("Empresa;Tipo;Ciudad;Contacto;Correo\nAlfa #;Empresa;Bello;Ana Roa;ana@example.org\n"
                         + "Beta #;Empresa;Bello;;\n"));
-        assertThat(scene.page(preview)).contains("No ocupa un eslabón", "Ana Roa", "Ley 1581");
+        assertThat(scene.page(preview)).contains("Falta el eslabón", "Ana Roa", "Ley 1581");
 
         list.submit(
                 preview + "/enrolment",
@@ -301,7 +301,7 @@ class ListImportTest {
                 "",
                 "constituted",
                 "true");
-        assertThat(scene.page(preview)).contains("agregar las 2").doesNotContain("No ocupa un eslabón");
+        assertThat(scene.page(preview)).contains("agregar las 2").doesNotContain("Falta el eslabón");
         list.submit(
                 preview + "/confirm",
                 "doNotEnrol",

@@ -70,10 +70,9 @@ class ChargePages {
                 .orElse(null);
         ChargeList.Filter filter = new ChargeList.Filter(of, null, Set.of());
         Initiative selected = of == null ? null : access.atWork(of);
-        model.addAttribute("of", selected);
         model.addAttribute("initiative", selected == null ? null : frames.of(selected));
         RecordList<Charge> list = lists.of("charges", charges.source(filter));
-        columns(list);
+        columns(list, of == null);
         ListView<Charge> page = list.preset("status", ChargeStatus.OVERDUE.name())
                 .empty("coins", "charge.empty.title", "charge.empty.text")
                 .addTo(model);
@@ -82,14 +81,17 @@ class ChargePages {
         return "actor/charges";
     }
 
-    private static void columns(RecordList<Charge> list) {
+    private static void columns(RecordList<Charge> list, boolean acrossInitiatives) {
         Column<Charge> firm =
                 list.text("firm", Charge::firm).sql("firm").searched().link(it -> "/charges/" + it.id());
         list.text("service", Charge::serviceName).sql("service_name").searched().below(firm);
-        list.text("initiative", Charge::initiativeName)
+        Column<Charge> initiative = list.text("initiative", Charge::initiativeName)
                 .sql("initiative_name")
                 .searched()
                 .below(firm);
+        if (!acrossInitiatives) {
+            initiative.exportOnly();
+        }
         list.date("date", Charge::day).sql("day").filter();
         list.money("amount", Charge::amount, Charge::currency).sql("amount").total("currency");
         list.money("paid", Charge::paid, Charge::currency).sql("paid").total("currency");

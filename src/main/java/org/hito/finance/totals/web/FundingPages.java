@@ -1,12 +1,8 @@
 package org.hito.finance.totals.web;
 
-import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.hito.command.Commands;
 import org.hito.finance.contribution.web.ContributionJson;
@@ -15,7 +11,6 @@ import org.hito.finance.period.CloseYear;
 import org.hito.finance.period.ClosedYear;
 import org.hito.finance.period.ClosedYears;
 import org.hito.finance.receivable.ServiceIncome;
-import org.hito.finance.totals.Coverage;
 import org.hito.finance.totals.Funding;
 import org.hito.finance.totals.FundingOfInitiative;
 import org.hito.finance.totals.FundingPeriod;
@@ -28,11 +23,8 @@ import org.hito.initiative.TeamAccess;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
-import org.hito.platform.web.Amounts;
-import org.hito.platform.web.ListExport;
+import org.hito.platform.list.Lists;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.MessageSource;
-import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -40,13 +32,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** What an initiative has to run and last: who gives it, how far it goes, what is late. */
+/** The totals of an initiative's funds, and the contributions behind them. */
 @Controller
 @RequestMapping("/initiatives/{id}/funding")
 class FundingPages {
-
-    /** A bar of a picture. */
-    record Point(String label, BigDecimal value, String text) {}
 
     private static final String ALL_YEARS = "all";
 
@@ -56,8 +45,7 @@ class FundingPages {
     private final InitiativeAccess access;
     private final TeamAccess team;
     private final InitiativeFrames frames;
-    private final Amounts amounts;
-    private final MessageSource texts;
+    private final Lists lists;
     private final FundingPeriods periods;
     private final ClosedYears closedYears;
     private final CommunityCalendar calendar;
@@ -70,8 +58,7 @@ class FundingPages {
             InitiativeAccess access,
             TeamAccess team,
             InitiativeFrames frames,
-            Amounts amounts,
-            MessageSource texts,
+            Lists lists,
             FundingPeriods periods,
             ClosedYears closedYears,
             CommunityCalendar calendar,
@@ -82,8 +69,7 @@ class FundingPages {
         this.access = access;
         this.team = team;
         this.frames = frames;
-        this.amounts = amounts;
-        this.texts = texts;
+        this.lists = lists;
         this.periods = periods;
         this.closedYears = closedYears;
         this.calendar = calendar;
@@ -98,11 +84,6 @@ class FundingPages {
         model.addAttribute("shown", frames.of(initiative));
         model.addAttribute("funding", found);
         addPeriod(initiative, year, model);
-        model.addAttribute("late", views.all(found.late()));
-        model.addAttribute(
-                "own", all.stream().filter(it -> it.project() == null).toList());
-        model.addAttribute(
-                "ofProjects", all.stream().filter(it -> it.project() != null).toList());
         model.addAttribute(
                 "left",
                 initiative.status() == InitiativeStatus.CLOSED
@@ -111,28 +92,9 @@ class FundingPages {
                                         it.inKind() == null && it.balance().signum() > 0)
                                 .toList()
                         : List.of());
-        model.addAttribute("coverage", coverage(found));
-        model.addAttribute("sources", sources(found));
         model.addAttribute("services", services.of(initiative.id()));
         model.addAttribute("recorded", team.records(initiative));
-        ListExport.offer(model, "contributions", all)
-                .column("organisation", it -> it.organisation().name())
-                .column("purpose", it -> it.purpose())
-                .column("project", it -> it.projectName())
-                .column("source", it -> it.source())
-                .column("in-kind", it -> it.inKind())
-                .column("amount", it -> it.amount())
-                .column("received", it -> it.received())
-                .column("spent", it -> it.spent())
-                .column("currency", it -> it.currency())
-                .column("due", it -> it.due())
-                .column("status", it -> it.status())
-                .column("overdue", it -> it.late())
-                .column("pledged-on", it -> it.pledgedOn())
-                .column("written-off", it -> it.writtenOff())
-                .column("outstanding", it -> it.outstanding())
-                .column("shared-expenses", it -> it.spentByProjects())
-                .column("balance", it -> it.balance());
+        ContributionColumns.list(lists, all).addTo(model);
         return "actor/funding";
     }
 
@@ -164,30 +126,5 @@ class FundingPages {
             throw new BadInput("problem.funding-year");
         }
         return Integer.parseInt(text);
-    }
-
-    private List<Point> coverage(Funding found) {
-        Coverage it = found.coverage();
-        return it == null
-                ? List.of()
-                : List.of(
-                        point("funding.needed", it.needed(), it.currency()),
-                        point("funding.promised", it.promised(), it.currency()),
-                        point("funding.received", it.received(), it.currency()),
-                        point("funding.spent", it.spent(), it.currency()));
-    }
-
-    /** One picture for each currency: amounts of two are never put side by side. */
-    private Map<String, List<Point>> sources(Funding found) {
-        Map<String, List<Point>> byCurrency = new TreeMap<>();
-        found.operatingSources().forEach(it -> byCurrency
-                .computeIfAbsent(it.currency(), currency -> new ArrayList<>())
-                .add(point("ContributionSource." + it.source(), it.sum().promised(), it.currency())));
-        return byCurrency;
-    }
-
-    private Point point(String key, BigDecimal value, String currency) {
-        return new Point(
-                texts.getMessage(key, null, LocaleContextHolder.getLocale()), value, amounts.of(value, currency));
     }
 }

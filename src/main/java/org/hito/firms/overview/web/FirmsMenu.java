@@ -2,6 +2,7 @@ package org.hito.firms.overview.web;
 
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeSection;
+import org.hito.initiative.PagePart;
 import org.hito.initiative.SectionPage;
 import org.hito.initiative.SectionPage.Reader;
 import org.hito.platform.MenuEntry;
@@ -26,51 +27,58 @@ class FirmsMenu {
     }
 
     @Bean
+    PagePart anchorsPart() {
+        return PagePart.of("/actors", 10, "anchor.title", "/anchors").when(Reader::seesWork);
+    }
+
+    @Bean
     SectionPage needsSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 30, "menu.initiative.needs", "/needs")
-                .including("/referrals")
+        return SectionPage.of(InitiativeSection.FIRMS, 20, "menu.initiative.needs", "/needs")
                 .when(Reader::seesWork);
     }
 
     @Bean
-    SectionPage servicesSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 40, "menu.services", "/services");
+    PagePart servicesPart() {
+        return PagePart.of("/needs", 10, "menu.services", "/services");
+    }
+
+    @Bean
+    PagePart referralsPart() {
+        return PagePart.of("/needs", 20, "referral.title", "/referrals").when(Reader::seesWork);
     }
 
     @Bean
     SectionPage eventsSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 50, "menu.initiative.events", "/encounters")
+        return SectionPage.of(InitiativeSection.FIRMS, 30, "menu.initiative.events", "/encounters")
                 .when(Reader::seesWork);
+    }
+
+    @Bean
+    PagePart networksPart() {
+        return PagePart.of("/encounters", 10, "firm-network.title", "/networks");
     }
 
     @Bean
     SectionPage tradeSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 55, "menu.initiative.trade", "/directory")
-                .including("/deals")
+        return SectionPage.of(InitiativeSection.FIRMS, 40, "menu.initiative.trade", "/deals")
                 .when(Reader::seesWork);
     }
 
     @Bean
-    SectionPage networksSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 60, "menu.initiative.networks", "/networks");
+    PagePart directoryPart() {
+        return PagePart.of("/deals", 10, "search.type.listing", "/directory").when(Reader::seesWork);
     }
 
     @Bean
-    SectionPage anchorsSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 70, "menu.initiative.anchors", "/anchors")
-                .when(Reader::seesWork);
-    }
-
-    @Bean
-    SectionPage marketsSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 80, "business.abroad", "/markets")
+    PagePart marketsPart() {
+        return PagePart.of("/deals", 20, "business.abroad", "/markets")
                 .when(Reader::seesWork)
                 .when(reader -> reader.initiative().hasOperated());
     }
 
     @Bean
-    SectionPage commitmentsSectionPage() {
-        return SectionPage.of(InitiativeSection.FUNDING, 30, "commitment.title", "/commitments");
+    PagePart commitmentsPart() {
+        return PagePart.of("/funding", 10, "commitment.title", "/commitments");
     }
 
     @Bean
@@ -79,7 +87,7 @@ class FirmsMenu {
                         InitiativeSection.FUNDING,
                         20,
                         "menu.receivables",
-                        initiative -> "/charges?initiative=" + initiative.id())
+                        initiative -> "/charges?initiative=" + initiative.id() + "&status=&sort=status")
                 .when(Reader::seesWork);
     }
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.hito.command.Commands;
-import org.hito.finance.receivable.ChargeList;
 import org.hito.firms.service.Charging;
 import org.hito.firms.service.ClusterService;
 import org.hito.firms.service.OnceInAWindow;
@@ -20,7 +19,6 @@ import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Initiatives;
 import org.hito.initiative.OwnInitiatives;
 import org.hito.platform.Ids;
-import org.hito.platform.PageLimit;
 import org.hito.platform.list.Column;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.RecordList;
@@ -37,7 +35,6 @@ class ServicePages {
     private static final String LIST = "actor/services";
 
     private final Services services;
-    private final ChargeList charges;
     private final OnceInAWindow window;
     private final InitiativeAccess access;
     private final Initiatives initiatives;
@@ -47,7 +44,6 @@ class ServicePages {
 
     ServicePages(
             Services services,
-            ChargeList charges,
             OnceInAWindow window,
             InitiativeAccess access,
             Initiatives initiatives,
@@ -55,7 +51,6 @@ class ServicePages {
             Commands commands,
             Lists lists) {
         this.services = services;
-        this.charges = charges;
         this.window = window;
         this.access = access;
         this.initiatives = initiatives;
@@ -75,9 +70,6 @@ class ServicePages {
         model.addAttribute("shown", frames.of(initiative));
         boolean mayRecord = registers(initiative);
         model.addAttribute("recorded", mayRecord);
-        model.addAttribute(
-                "owed",
-                charges.page(new ChargeList.Filter(initiative.id(), null, ChargeList.OPEN), null, PageLimit.DEFAULT));
         return list(initiative.id(), mayRecord, model);
     }
 
@@ -90,9 +82,12 @@ class ServicePages {
                 .searched()
                 .link(it -> "/services/" + it.id())
                 .drawnBy("actor/services :: retired");
-        list.text("initiative", ClusterService::initiativeName)
+        Column<ClusterService> provider = list.text("initiative", ClusterService::initiativeName)
                 .sql("initiative_name")
                 .below(name);
+        if (initiative != null) {
+            provider.exportOnly();
+        }
         list.label("line", ServiceLine.class, ClusterService::line).sql("line").filter();
         Column<ClusterService> charging = list.label("kind", Charging.class, ClusterService::charging)
                 .heading("delivery.charging")

@@ -21,12 +21,8 @@ class OrganisationMenu {
 
     @Bean
     SectionPage actorsSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 10, "menu.initiative.actors", "/actors");
-    }
-
-    @Bean
-    SectionPage enrolmentsSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 20, "menu.initiative.enrolments", "/enrolments");
+        return SectionPage.of(InitiativeSection.FIRMS, 10, "menu.initiative.actors", "/actors")
+                .including("/enrolments");
     }
 
     @Bean

@@ -9,8 +9,7 @@ import org.hito.command.Redirect;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrames;
-import org.hito.initiative.InitiativeSection;
-import org.hito.initiative.SectionPage;
+import org.hito.initiative.PagePart;
 import org.hito.platform.BadInput;
 import org.hito.platform.Ids;
 import org.hito.platform.ProblemException;
@@ -58,8 +57,8 @@ class BusinessBasePages {
     }
 
     @Bean
-    static SectionPage businessBaseSectionPage() {
-        return SectionPage.of(InitiativeSection.FIRMS, 25, "base.title", "/business-base");
+    static PagePart businessBasePart() {
+        return PagePart.of("/actors", 20, "base.title", "/business-base");
     }
 
     @Bean

@@ -80,7 +80,7 @@ class CloseInOrderTest {
         JsonNode open = does(stage, () -> handler.prefill(task).data());
         assertThat(lines(open, "money")).singleElement().asString().contains("500 COP", giver);
         assertThat(lines(open, "matters"))
-                .anyMatch(it -> it.startsWith("Un compromiso por confirmar") && it.contains("Presta su taller"))
+                .anyMatch(it -> it.startsWith("Un compromiso por verificar") && it.contains("Presta su taller"))
                 .anyMatch(it -> it.startsWith("Un compromiso que sigue") && it.contains("Forma a dos técnicos"))
                 .anyMatch(it -> it.startsWith("Aporte por recibir") && it.contains("Equipos"));
         int actors = participants(stage);
@@ -101,13 +101,13 @@ class CloseInOrderTest {
         // The filter above the table names every status.
         assertThat(page(path + "/commitments", stage).replaceAll("(?s)<select.*?</select>", ""))
                 .contains("Continúa a cargo de " + LIBRARY)
-                .doesNotContain("Por confirmar", "En plazo");
+                .doesNotContain("Por verificar", "En plazo");
         assertThat(page(path + "/funding", stage))
                 .contains(
                         "Saldo sin ejecutar",
                         "Devuelto al aportante; responsable: " + LIBRARY,
                         "Continúa a cargo de " + LIBRARY);
-        assertThat(page(path, stage)).contains("La dirigió").doesNotContain("Falta verificar", "en proceso de cierre");
+        assertThat(page(path, stage)).contains("La dirigió").doesNotContain("por verificar.", "en proceso de cierre");
         assertThat(page(path + "/agreement", stage)).contains("No se redactó un acuerdo");
         assertThat(participants(stage)).isEqualTo(actors);
     }

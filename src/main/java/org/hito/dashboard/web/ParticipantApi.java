@@ -4,10 +4,8 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.math.BigDecimal;
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.finance.contribution.Contribution;
@@ -18,8 +16,6 @@ import org.hito.finance.contribution.InKind;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
-import org.hito.initiative.InitiativeFrames;
-import org.hito.organisation.contact.NewsSubscribers;
 import org.hito.organisation.register.ActorKindsPolicy;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.organisation.register.ClusterActor;
@@ -30,26 +26,15 @@ import org.hito.organisation.register.Standing;
 import org.hito.platform.Ids;
 import org.hito.platform.web.ApiSubject;
 import org.hito.platform.web.ApiTag;
-import org.hito.platform.web.ListExport;
 import org.jspecify.annotations.Nullable;
-import org.springframework.stereotype.Controller;
-import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
-import org.springframework.web.bind.annotation.ResponseBody;
+import org.springframework.web.bind.annotation.RestController;
 
-/** Who takes part in an initiative, by kind, with the check of kinds. */
-@Controller
+/** The organisations of an initiative, with their contributions and the kinds that are missing. */
+@RestController
 @ApiTag(ApiSubject.ORGANISATIONS)
-class ActorPages {
-
-    /** @param kind null for organisations whose kind nobody has told yet */
-    record Group(@Nullable KindGroup kind, List<RegisteredActor> actors) {
-
-        public long participants() {
-            return actors.stream().filter(RegisteredActor::takesPart).count();
-        }
-    }
+class ParticipantApi {
 
     /** The register as data. */
     record Register(List<Item> items, Kinds kinds) {}
@@ -101,53 +86,15 @@ class ActorPages {
     private final ActorRegister register;
     private final ContributionList contributions;
     private final InitiativeAccess access;
-    private final InitiativeFrames frames;
-    private final NewsSubscribers subscribers;
 
-    ActorPages(
-            ActorRegister register,
-            ContributionList contributions,
-            InitiativeAccess access,
-            InitiativeFrames frames,
-            NewsSubscribers subscribers) {
+    ParticipantApi(ActorRegister register, ContributionList contributions, InitiativeAccess access) {
         this.register = register;
         this.contributions = contributions;
         this.access = access;
-        this.frames = frames;
-        this.subscribers = subscribers;
-    }
-
-    @GetMapping("/initiatives/{id}/actors")
-    String page(@PathVariable String id, Model model) {
-        Initiative initiative = access.visible(Ids.ofInitiative(id));
-        List<RegisteredActor> actors = register.of(initiative.id());
-        List<Group> groups = new ArrayList<>();
-        for (KindGroup kind : KindGroup.values()) {
-            groups.add(new Group(kind, of(actors, kind)));
-        }
-        groups.add(new Group(null, of(actors, null)));
-        ActorKindsPolicy.Verdict verdict = verdict(actors);
-        model.addAttribute("given", given(initiative));
-        model.addAttribute("shown", frames.of(initiative));
-        model.addAttribute(
-                "groups", groups.stream().filter(it -> !it.actors().isEmpty()).toList());
-        model.addAttribute(
-                "mayExportContacts", subscribers.permission(initiative).isGranted());
-        model.addAttribute("required", KindGroup.REQUIRED);
-        model.addAttribute("missing", verdict.missing());
-        model.addAttribute("reasons", verdict.reasons());
-        ListExport.offer(model, "actors", actors)
-                .column("name", it -> it.actor().name())
-                .column("kind", it -> it.actor().kind())
-                .column("chain-link", it -> it.actor().chainLink())
-                .column("municipality", it -> it.actor().municipality())
-                .column("status", it -> it.standing());
-        return "actor/actors";
     }
 
     @GetMapping("/api/initiatives/{id}/actors")
-    @ResponseBody
-    @Operation(summary = "List the organisations that take part in an initiative")
+    @Operation(operationId = "actor_data", summary = "List the organisations that take part in an initiative")
     Register data(@PathVariable String id) {
         Initiative initiative = access.visible(Ids.ofInitiative(id));
         List<RegisteredActor> actors = register.of(initiative.id());
@@ -177,12 +124,5 @@ class ActorPages {
     private static ActorKindsPolicy.Verdict verdict(List<RegisteredActor> actors) {
         return ActorKindsPolicy.check(
                 actors.stream().map(RegisteredActor::actor).toList());
-    }
-
-    private static List<RegisteredActor> of(List<RegisteredActor> actors, @Nullable KindGroup kind) {
-        return actors.stream()
-                .filter(it -> Objects.equals(
-                        it.actor().kind() == null ? null : it.actor().kind().group(), kind))
-                .toList();
     }
 }

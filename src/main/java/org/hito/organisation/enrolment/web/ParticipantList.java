@@ -1,0 +1,78 @@
+package org.hito.organisation.enrolment.web;
+
+import java.util.List;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ChainLink;
+import org.hito.platform.list.Column;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.RecordList;
+
+/** The two views of the list of participants. They show the same columns, and differ in their presets and their export. */
+enum ParticipantList {
+    ORGANISATIONS("actors"),
+    /** Opens with the firms, the latest proposal first. */
+    ENROLMENTS("participants");
+
+    private final String exportName;
+
+    ParticipantList(String exportName) {
+        this.exportName = exportName;
+    }
+
+    RecordList<ParticipantRow> of(Lists lists, List<ParticipantRow> rows) {
+        RecordList<ParticipantRow> list = lists.of(exportName, rows);
+        pageColumns(list).forEach(Column::pageOnly);
+        (this == ENROLMENTS ? enrolmentExport(list) : organisationExport(list)).forEach(Column::exportOnly);
+        if (this == ENROLMENTS && !rows.isEmpty()) {
+            list.preset("kind", ActorKind.FIRM.name()).preset("sort", "-date");
+        }
+        return list.caption("menu.initiative.actors").empty("users-group", "actor.empty.title", "actor.empty.text");
+    }
+
+    private static List<Column<ParticipantRow>> pageColumns(RecordList<ParticipantRow> list) {
+        Column<ParticipantRow> name = list.text("firm", ParticipantRow::name)
+                .heading("actor.name")
+                .searched()
+                .link(it -> "/actors/" + it.organisation())
+                .drawnBy("actor/participant-cells :: anchor");
+        Column<ParticipantRow> kind = list.label("kind", ActorKind.class, ParticipantRow::kind)
+                .ifAbsent("actor.kind.unknown")
+                .filter();
+        return List.of(
+                name,
+                kind,
+                municipality(list).searched().below(name),
+                list.label("chain-link", ChainLink.class, ParticipantRow::chainLink)
+                        .filter()
+                        .below(kind),
+                list.status("status", ParticipantStatus.class, ParticipantRow::status)
+                        .filter()
+                        .drawnBy("actor/participant-cells :: status"),
+                list.time("date", ParticipantRow::proposedAt)
+                        .heading("actor.enrolment.asked")
+                        .drawnBy("actor/participant-cells :: enrolment"));
+    }
+
+    private static List<Column<ParticipantRow>> organisationExport(RecordList<ParticipantRow> list) {
+        return List.of(
+                list.text("name", ParticipantRow::name),
+                list.text("kind", ParticipantRow::kind),
+                list.text("chain-link", ParticipantRow::chainLink),
+                municipality(list),
+                list.text("status", ParticipantRow::status));
+    }
+
+    private static List<Column<ParticipantRow>> enrolmentExport(RecordList<ParticipantRow> list) {
+        return List.of(
+                list.text("firm", ParticipantRow::name),
+                list.text("chain-link", ParticipantRow::proposedLink),
+                list.time("date", ParticipantRow::proposedAt),
+                list.text("status", ParticipantRow::status),
+                list.text("notes", ParticipantRow::enrolment, EnrolmentView::grounds));
+    }
+
+    private static Column<ParticipantRow> municipality(RecordList<ParticipantRow> list) {
+        return list.text(
+                "municipality", ParticipantRow::registered, it -> it.actor().municipality());
+    }
+}

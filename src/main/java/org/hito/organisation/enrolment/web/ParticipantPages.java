@@ -1,0 +1,138 @@
+package org.hito.organisation.enrolment.web;
+
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.hito.command.Commands;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeFrame;
+import org.hito.initiative.InitiativeFrames;
+import org.hito.organisation.contact.NewsSubscribers;
+import org.hito.organisation.enrolment.ApplyRegionChanges;
+import org.hito.organisation.enrolment.Enrolment;
+import org.hito.organisation.enrolment.Enrolments;
+import org.hito.organisation.enrolment.ListEnrolment;
+import org.hito.organisation.enrolment.RegionChanges;
+import org.hito.organisation.enrolment.RegionSetting;
+import org.hito.organisation.enrolment.RequestEnrolment;
+import org.hito.organisation.register.ActorKind;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.RegisteredActor;
+import org.hito.platform.Ids;
+import org.hito.platform.list.Lists;
+import org.hito.platform.list.PageFilter;
+import org.hito.platform.web.ListExport;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** Lists the organisations that take part in an initiative, together with the firms that were proposed for it. */
+@Controller
+class ParticipantPages {
+
+    /** The firms and other organisations that take part, the open applications, and the remaining rows. */
+    record Counts(long firms, long others, long pending, long outside) {
+
+        static Counts of(List<RegisteredActor> register, List<ParticipantRow> rows) {
+            Map<Boolean, Long> byIsFirm = register.stream()
+                    .filter(RegisteredActor::takesPart)
+                    .collect(Collectors.partitioningBy(
+                            it -> it.actor().kind() == ActorKind.FIRM, Collectors.counting()));
+            long firms = byIsFirm.getOrDefault(true, 0L);
+            long others = byIsFirm.getOrDefault(false, 0L);
+            long pending = rows.stream()
+                    .filter(it -> it.status() == ParticipantStatus.REQUESTED)
+                    .count();
+            return new Counts(firms, others, pending, rows.size() - firms - others - pending);
+        }
+    }
+
+    private final ActorRegister register;
+    private final NewsSubscribers subscribers;
+    private final Enrolments enrolments;
+    private final EnrolmentViews views;
+    private final InitiativeAccess access;
+    private final InitiativeFrames frames;
+    private final Commands commands;
+    private final RegionChanges regionChanges;
+    private final RegionSetting region;
+    private final Lists lists;
+    private final ListEnrolment listEnrolment;
+
+    ParticipantPages(
+            ActorRegister register,
+            NewsSubscribers subscribers,
+            Enrolments enrolments,
+            EnrolmentViews views,
+            InitiativeAccess access,
+            InitiativeFrames frames,
+            Commands commands,
+            RegionChanges regionChanges,
+            RegionSetting region,
+            Lists lists,
+            ListEnrolment listEnrolment) {
+        this.register = register;
+        this.subscribers = subscribers;
+        this.enrolments = enrolments;
+        this.views = views;
+        this.access = access;
+        this.frames = frames;
+        this.commands = commands;
+        this.regionChanges = regionChanges;
+        this.region = region;
+        this.lists = lists;
+        this.listEnrolment = listEnrolment;
+    }
+
+    @GetMapping("/initiatives/{id}/actors")
+    String participants(@PathVariable String id, @RequestParam(defaultValue = "false") boolean anchor, Model model) {
+        return show(ParticipantList.ORGANISATIONS, load(id, model), anchor, model);
+    }
+
+    /** The export has a row for each proposal, including a firm's earlier ones. */
+    @GetMapping("/initiatives/{id}/enrolments")
+    String enrolments(
+            @PathVariable String id,
+            @RequestParam(defaultValue = "false") boolean anchor,
+            Model model,
+            HttpServletRequest request) {
+        List<ParticipantRow> rows = load(id, model);
+        if (ListExport.isRequested(request)) {
+            rows = rows.stream().flatMap(ParticipantRow::byEnrolment).toList();
+        }
+        return show(ParticipantList.ENROLMENTS, rows, anchor, model);
+    }
+
+    private String show(ParticipantList view, List<ParticipantRow> rows, boolean anchorsOnly, Model model) {
+        view.of(lists, rows.stream().filter(it -> !anchorsOnly || it.anchor()).toList())
+                .filter(PageFilter.checkbox("anchor", "participants.anchors-only"))
+                .addTo(model);
+        return "actor/participants";
+    }
+
+    /** Returns the rows, and adds the rest of the page to the model. */
+    private List<ParticipantRow> load(String id, Model model) {
+        Initiative initiative = access.visible(Ids.ofInitiative(id));
+        List<RegisteredActor> registered = register.of(initiative.id());
+        List<Enrolment> proposals = enrolments.of(initiative.id());
+        InitiativeFrame frame = frames.of(initiative);
+        model.addAttribute("initiative", frame);
+        model.addAttribute("municipalities", region.explaining(proposals));
+        model.addAttribute("mayImport", listEnrolment.permission(initiative).isGranted());
+        model.addAttribute(
+                "mayPropose", frame.endedOn() == null && commands.permits(RequestEnrolment.class, initiative));
+        model.addAttribute(
+                "mayExportContacts", subscribers.permission(initiative).isGranted());
+        model.addAttribute(
+                "regionChanges",
+                commands.permits(ApplyRegionChanges.class, initiative) ? regionChanges.of(initiative.id()) : List.of());
+        List<ParticipantRow> rows = ParticipantRow.merge(
+                registered, proposals.stream().map(views::view).toList());
+        model.addAttribute("counts", Counts.of(registered, rows));
+        return rows;
+    }
+}
