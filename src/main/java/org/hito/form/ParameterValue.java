@@ -1,5 +1,9 @@
 package org.hito.form;
 
+import org.springframework.context.i18n.LocaleContextHolder;
+import java.util.regex.Pattern;
+import java.util.regex.Matcher;
+import java.text.DecimalFormatSymbols;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +19,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 /** The parameters of one field as JSON; null where the page showed it and nothing was entered. */
 final class ParameterValue {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+    private static final Pattern ONE_GROUP = Pattern.compile("\\D*+[1-9]\\d{0,2}([.,])\\d{3}\\D*+");
 
     private ParameterValue() {}
 
@@ -66,11 +71,18 @@ final class ParameterValue {
     }
 
     private static JsonNode number(FormField field, String typed, String unit) {
-        int decimals = field.typedDecimals();
+        int decimals = hasThousands(typed) ? Math.min(field.typedDecimals(), 2) : field.typedDecimals();
         Optional<BigDecimal> number =
                 field.money() ? TypedAmount.read(typed, decimals, unit) : TypedQuantity.read(typed, decimals, unit);
         return number.map(ParameterValue::exact)
                 .orElseGet(() -> NODES.stringNode(PlainText.withoutControls(typed.strip(), false)));
+    }
+
+    /** In a field with three or more decimals, the page's language decides: 500.000 is half a million in Spanish. */
+    private static boolean hasThousands(String typed) {
+        Matcher group = ONE_GROUP.matcher(typed);
+        char separator = DecimalFormatSymbols.getInstance(LocaleContextHolder.getLocale()).getGroupingSeparator();
+        return group.matches() && group.group(1).charAt(0) == separator;
     }
 
     private static JsonNode exact(BigDecimal number) {

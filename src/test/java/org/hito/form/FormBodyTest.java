@@ -1,5 +1,7 @@
 package org.hito.form;
 
+import org.springframework.context.i18n.LocaleContextHolder;
+import java.util.Locale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hito.form.TestForms.errors;
@@ -68,6 +70,18 @@ class FormBodyTest {
             })
     void numbersAreReadAsPeopleWriteThem(String entered, int decimals, BigDecimal number) {
         assertThat(TypedNumber.read(entered, decimals)).hasValue(number);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {"es;500.000;500000", "es;1,125;1.125", "es;0.125;0.125", "en;500,000;500000", "en;1.125;1.125"})
+    void theLanguageDecidesBetweenThousandsAndThreeDecimals(String language, String typed, BigDecimal number) {
+        FormSchema form = TestForms.form("{'type':'number','key':'value','label':'Valor'}");
+        LocaleContextHolder.setLocale(Locale.forLanguageTag(language));
+        try {
+            assertThat(FormBody.decode(form, sent("value=" + typed)).path("value").decimalValue()).isEqualByComparingTo(number);
+        } finally {
+            LocaleContextHolder.resetLocaleContext();
+        }
     }
 
     @Test
