@@ -218,6 +218,9 @@ public class TrailSentences {
         if (entry.event().equals(UPLOADED) && told.containsKey(FORM)) {
             return "trail." + UPLOADED + ".in-form";
         }
+        if (entry.event().equals("council.round-adjourned") && data.get("session") != null) {
+            return "trail.council.round-adjourned.to-session";
+        }
         boolean secret = entry.event().startsWith("council.ballot-") && !data.containsKey("vote");
         return "trail." + entry.event() + (secret ? ".secret" : "");
     }

@@ -59,6 +59,9 @@ public record FormField(
     /** Property of a choice: values that a rule does not allow here, joined by blanks. They are offered elsewhere. */
     static final String RULED_OUT = "ruledOut";
 
+    /** Property of a field that its handler requires for some answers only. Its help says when, so it is not marked as optional. */
+    static final String CONDITIONALLY_REQUIRED = "conditionallyRequired";
+
     /** Stands for the currency that comes with the initial data. */
     static final String GIVEN = "given";
 

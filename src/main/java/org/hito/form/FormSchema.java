@@ -182,6 +182,16 @@ public final class FormSchema {
         return new FormSchema(module, copy);
     }
 
+    /** The same form with a field that is required for some answers only. The help must say for which. */
+    public FormSchema conditionallyRequiring(String path) {
+        if (field(path).isEmpty()) {
+            return this;
+        }
+        ObjectNode copy = json();
+        component(copy, path).withObjectProperty("properties").put(FormField.CONDITIONALLY_REQUIRED, "true");
+        return new FormSchema(module, copy);
+    }
+
     /** The same form with a number that takes so many decimals. */
     public FormSchema withDecimals(String path, int decimals) {
         ObjectNode copy = json();

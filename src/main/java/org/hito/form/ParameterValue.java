@@ -1,17 +1,17 @@
 package org.hito.form;
 
-import org.springframework.context.i18n.LocaleContextHolder;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
-import java.text.DecimalFormatSymbols;
 import java.math.BigDecimal;
+import java.text.DecimalFormatSymbols;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.hito.form.typed.PlainText;
 import org.hito.form.typed.TypedAmount;
 import org.hito.form.typed.TypedQuantity;
 import org.hito.form.typed.TypedText;
 import org.hito.platform.UnseenCharacters;
+import org.springframework.context.i18n.LocaleContextHolder;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -81,7 +81,8 @@ final class ParameterValue {
     /** In a field with three or more decimals, the page's language decides: 500.000 is half a million in Spanish. */
     private static boolean hasThousands(String typed) {
         Matcher group = ONE_GROUP.matcher(typed);
-        char separator = DecimalFormatSymbols.getInstance(LocaleContextHolder.getLocale()).getGroupingSeparator();
+        char separator = DecimalFormatSymbols.getInstance(LocaleContextHolder.getLocale())
+                .getGroupingSeparator();
         return group.matches() && group.group(1).charAt(0) == separator;
     }
 

@@ -85,7 +85,10 @@ public record ViewNode(
     /** Marked in words where an answer may be left out; a tick always may. */
     public boolean optional() {
         boolean asked = field.type() != FieldType.CHECKBOX && (field.type() != FieldType.LIST || canRemove());
-        return asked && !field.required() && !field.readonly();
+        return asked
+                && !field.required()
+                && !field.readonly()
+                && !field.properties().containsKey(FormField.CONDITIONALLY_REQUIRED);
     }
 
     public boolean canAdd() {

@@ -86,7 +86,7 @@ class LongFormInBrowserIT {
             director.page.fill("input[name=firmCount]", "-3");
             director.page.fill("textarea[name=businessCapacityGrounds]", "");
             director.press(NEXT);
-            assertThat(director.page.locator("#f-firmCount-error").innerText()).isEqualTo("Escriba 0 o más");
+            assertThat(director.page.locator("#f-firmCount-error").innerText()).isEqualTo("El valor debe ser 0 o más");
             assertThat(director.page.locator("#f-businessCapacityGrounds-error").innerText())
                     .isEqualTo("Responda esta pregunta");
             director.page.fill(

@@ -42,7 +42,7 @@ class ErrorMessagesTest {
                 .extracting(error -> error.message(TestForms.messages(), TestForms.SPANISH))
                 .containsExactly(
                         "Escriba al menos 10 caracteres; lleva 4",
-                        "Escriba 5 o menos; ahora es 7",
+                        "El valor debe ser 5 o menos",
                         "Escriba un número con hasta 2 decimales, por ejemplo 1500,25",
                         "Use este formato: xx");
     }

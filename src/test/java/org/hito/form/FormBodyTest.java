@@ -1,18 +1,18 @@
 package org.hito.form;
 
-import org.springframework.context.i18n.LocaleContextHolder;
-import java.util.Locale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.hito.form.TestForms.errors;
 import static org.hito.form.TestForms.json;
 
 import java.math.BigDecimal;
+import java.util.Locale;
 import org.hito.form.typed.TypedNumber;
 import org.hito.platform.TooLarge;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
 import tools.jackson.databind.node.ObjectNode;
@@ -73,12 +73,17 @@ class FormBodyTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = ';', value = {"es;500.000;500000", "es;1,125;1.125", "es;0.125;0.125", "en;500,000;500000", "en;1.125;1.125"})
+    @CsvSource(
+            delimiter = ';',
+            value = {"es;500.000;500000", "es;1,125;1.125", "es;0.125;0.125", "en;500,000;500000", "en;1.125;1.125"})
     void theLanguageDecidesBetweenThousandsAndThreeDecimals(String language, String typed, BigDecimal number) {
         FormSchema form = TestForms.form("{'type':'number','key':'value','label':'Valor'}");
         LocaleContextHolder.setLocale(Locale.forLanguageTag(language));
         try {
-            assertThat(FormBody.decode(form, sent("value=" + typed)).path("value").decimalValue()).isEqualByComparingTo(number);
+            assertThat(FormBody.decode(form, sent("value=" + typed))
+                            .path("value")
+                            .decimalValue())
+                    .isEqualByComparingTo(number);
         } finally {
             LocaleContextHolder.resetLocaleContext();
         }

@@ -87,6 +87,7 @@ public final class Round {
      *
      * @param grounds of an adjournment or of a closing by hand
      * @param until day on which an adjourned round is called again, or null until resumed by hand
+     * @param putOffTo the session to whose agenda a written vote was moved
      */
     public record End(
             RoundStatus status,
@@ -95,9 +96,19 @@ public final class Round {
             @Nullable Outcome outcome,
             @Nullable String grounds,
             @Nullable LocalDate until,
-            @Nullable Instant resumedAt) {
+            @Nullable Instant resumedAt,
+            @Nullable UUID putOffTo) {
 
-        static final End OPEN = new End(RoundStatus.OPEN, null, null, null, null, null, null);
+        static final End OPEN = new End(RoundStatus.OPEN, null, null, null, null, null, null, null);
+
+        /** The message key of the status. A written vote that was moved to a session is not called adjourned. */
+        public String label() {
+            return movedToSession() ? "council.round.on-agenda" : "RoundStatus." + status.called(by);
+        }
+
+        public boolean movedToSession() {
+            return status == RoundStatus.HELD && putOffTo != null;
+        }
     }
 
     /**
@@ -232,12 +243,12 @@ public final class Round {
         mustBeOpen();
         Tally tally = tally();
         if (tally.seats() == 0) {
-            end = new End(RoundStatus.LAPSED, now, EndedBy.NOBODY_LEFT, null, grounds, null, null);
+            end = new End(RoundStatus.LAPSED, now, EndedBy.NOBODY_LEFT, null, grounds, null, null, null);
         } else if (call().inSession() && (tally.outcome() == null || onlySilent(by))) {
-            end = new End(RoundStatus.HELD, now, EndedBy.SESSION, null, grounds, null, null);
+            end = new End(RoundStatus.HELD, now, EndedBy.SESSION, null, grounds, null, null, null);
         } else {
             RoundStatus status = tally.outcome() == null ? RoundStatus.LAPSED : RoundStatus.CLOSED;
-            end = new End(status, now, by, tally.outcome(), grounds, null, null);
+            end = new End(status, now, by, tally.outcome(), grounds, null, null, null);
         }
         return tally;
     }
@@ -252,13 +263,13 @@ public final class Round {
         if (isOver(now)) {
             throw new StateMoved("problem.round-over");
         }
-        end = new End(RoundStatus.HELD, now, EndedBy.ADJOURNED, null, grounds, until, null);
+        end = new End(RoundStatus.HELD, now, EndedBy.ADJOURNED, null, grounds, until, null, null);
     }
 
     /** An adjourned round waits for a session instead of a day. */
     void holdForSession() {
         mustBeHeld();
-        end = new End(end.status(), end.at(), end.by(), null, end.grounds(), null, null);
+        end = new End(end.status(), end.at(), end.by(), null, end.grounds(), null, null, end.putOffTo());
     }
 
     /** Put off, and not taken up again since. */
@@ -290,13 +301,13 @@ public final class Round {
     /** Notes that an adjourned round was followed by a new one. */
     void resumed(Instant now) {
         mustBeHeld();
-        end = new End(end.status(), end.at(), end.by(), null, end.grounds(), end.until(), now);
+        end = new End(end.status(), end.at(), end.by(), null, end.grounds(), end.until(), now, end.putOffTo());
     }
 
     /** @param grounds why the question was taken back, or null where the initiative ended */
     void withdraw(@Nullable String grounds, Instant now) {
         mustBeOpen();
-        end = new End(RoundStatus.WITHDRAWN, now, EndedBy.WITHDRAWN, null, grounds, null, null);
+        end = new End(RoundStatus.WITHDRAWN, now, EndedBy.WITHDRAWN, null, grounds, null, null, null);
     }
 
     /** Like {@link #withdraw}, but the round may also be adjourned. The date of the adjournment stays on record. */
@@ -304,7 +315,7 @@ public final class Round {
         if (!held()) {
             mustBeOpen();
         }
-        end = new End(RoundStatus.WITHDRAWN, now, EndedBy.WITHDRAWN, null, grounds, end.until(), null);
+        end = new End(RoundStatus.WITHDRAWN, now, EndedBy.WITHDRAWN, null, grounds, end.until(), null, null);
     }
 
     /** Whether the person chairs the body today and is impartial. */
@@ -436,7 +447,8 @@ public final class Round {
             case CLOSED, LAPSED -> verdict();
             case HELD ->
                 end.by() != EndedBy.SESSION
-                        ? List.of(Reason.of("council.round.held"))
+                        ? List.of(Reason.of(
+                                end.movedToSession() ? "council.round.moved-to-session" : "council.round.held"))
                         : start.consentUntil() != null && tally().quorum()
                                 ? List.of(Reason.of("council.consent.too-few"))
                                 : tally().withoutQuorum();

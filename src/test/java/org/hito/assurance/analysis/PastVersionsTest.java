@@ -109,7 +109,7 @@ class PastVersionsTest {
                         tuple("conditions.due", List.of(List.of("Aprobar con condiciones"))));
         UUID anybody = scene.person("anybody", null);
         assertThat(page(anybody, "/versions?of=vote-on-milestone:1"))
-                .contains("Solo con «Aprobar con condiciones»", "Obligatorias para todo voto que no sea aprobar");
+                .contains("Solo con «Aprobar con condiciones»", "Obligatorias, salvo si aprueba sin condiciones");
         assertThat(page(anybody, "/versions?of=link-beneficiaries:1")).contains("Solo en algunos casos");
     }
 

@@ -37,6 +37,24 @@ class ItemTitlesTest {
     }
 
     @Test
+    void aTitleOfAnEarlierReleaseIsShownAndFoundInTodaysWording() {
+        ItemTitles reworded = new ItemTitles(List.of(new ComposedTitles() {
+            @Override
+            public List<String> beginnings(Locale language) {
+                return List.of("Hito 2: ");
+            }
+
+            @Override
+            public List<String> earlierBeginnings(Locale language) {
+                return List.of("M2: ");
+            }
+        }));
+
+        assertThat(reworded.say("M2: Café", SPANISH)).isEqualTo("Hito 2: Café");
+        assertThat(reworded.keptFor("hito", SPANISH)).containsExactly("Hito 2", "M2");
+    }
+
+    @Test
     void aWordLeadsToWhatTheRecordHasInAnotherLanguage() {
         assertThat(titles.keptFor("mobilised", Locale.ENGLISH))
                 .containsExactly("M1, actores movilizados", "M1, actors mobilised");

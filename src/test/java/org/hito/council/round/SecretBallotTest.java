@@ -306,7 +306,7 @@ class SecretBallotTest {
         String ballot = "/api/rounds/" + scene.last(council).id() + "/ballot";
         String task = task(council.chair());
         assertThat(client.ok(council.chair(), get(task + "/form"), null))
-                .contains("Opcionales en una votación secreta");
+                .contains("salvo si aprueba sin condiciones o el voto es secreto");
 
         client.ok(council.chair(), post(task + "/complete"), "{\"data\":{\"vote\":\"RETURN\"}}");
         client.ok(council.members().get(1), put(ballot), "{\"data\":{\"vote\":\"REJECT\"}}");

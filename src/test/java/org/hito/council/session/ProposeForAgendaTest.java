@@ -78,6 +78,38 @@ class ProposeForAgendaTest {
     }
 
     @Test
+    void an_item_that_waits_for_its_session_is_not_called_adjourned() throws Exception {
+        Before council = scene.council(3, Rules.notice(0), List.of());
+        UUID secretary = scene.secretary(council);
+        String round = "/rounds/" + scene.last(council).id();
+        String session = "/sessions/" + client.id(client.convened(secretary, withoutIt(secretary, council)));
+
+        answer(
+                302,
+                secretary,
+                post(session + "/items").param("item", council.item().toString()));
+
+        for (String path : List.of(round, "/bodies/" + council.body())) {
+            assertThat(page(council.chair(), path)).contains("Pasa a sesión").doesNotContainPattern("(?i)aplaz(ad|ó)");
+        }
+        assertThat(page(council.director(), "/initiatives/" + council.initiative() + "/history"))
+                .contains("al orden del día de una sesión")
+                .doesNotContain("aplazó");
+    }
+
+    @Test
+    void the_ballot_does_not_call_its_reasons_optional() throws Exception {
+        Before council = scene.council(3);
+
+        String ballot = page(council.chair(), "/rounds/" + scene.last(council).id());
+        int label = ballot.indexOf("for=\"f-grounds\"");
+
+        assertThat(ballot.substring(label, ballot.indexOf("</textarea>", label)))
+                .contains("Obligatorias, salvo")
+                .doesNotContainIgnoringCase("opcional");
+    }
+
+    @Test
     void only_the_team_proposes_and_only_once() {
         Before council = scene.council(3);
         String propose = "/api/items/" + council.item() + "/propose";

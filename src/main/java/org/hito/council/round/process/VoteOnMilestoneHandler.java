@@ -59,7 +59,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
 
     @Override
     public FormSchema offered(TaskFacts task, FormSchema form) {
-        return offered(form, UUID.fromString(task.businessKey()), "vote");
+        return offered(form, UUID.fromString(task.businessKey()), "vote").conditionallyRequiring("grounds");
     }
 
     /** The ballot with what a member can say on that item. */
@@ -69,7 +69,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
                 ? ballot.helping(
                         "grounds",
                         texts.getMessage("council.secret.grounds.hint", null, LocaleContextHolder.getLocale()))
-                : ballot;
+                : ballot.conditionallyRequiring("grounds");
     }
 
     /** The same for any field that offers votes. */

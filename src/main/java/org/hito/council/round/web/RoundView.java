@@ -18,6 +18,7 @@ import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.Condition;
 import org.hito.council.round.EndedBy;
 import org.hito.council.round.RecusalKind;
+import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.ChosenBy;
 import org.hito.council.rule.Outcome;
@@ -48,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  * @param may what the reader may do now: adjourn, ask, ballot, claim, close, deadline, object-to-consent, phone,
  *     propose-consent, recusal, reopen, resume, rule
  * @param parts seats and claims to which the reader may do it, for the page
+ * @param end gives the page the name of the status
  */
 public record RoundView(
         UUID id,
@@ -83,7 +85,8 @@ public record RoundView(
         List<String> secretGrounds,
         @Nullable UUID session,
         List<String> may,
-        @JsonIgnore Set<UUID> parts) {
+        @JsonIgnore Set<UUID> parts,
+        @JsonIgnore Round.End end) {
 
     public record Named(UUID id, String name) {}
 
@@ -216,11 +219,6 @@ public record RoundView(
             @Nullable Integer votes,
             boolean chosen,
             boolean withdrawn) {}
-
-    /** How it stands, as people call it. */
-    public RoundStatus called() {
-        return status.called(endedBy);
-    }
 
     /** The outcome as a status is called beside other things. */
     public @Nullable String badge() {

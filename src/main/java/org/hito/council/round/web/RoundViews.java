@@ -174,7 +174,8 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 papersClosed ? List.of() : round.secretGrounds(),
                 session(round),
                 List.copyOf(may),
-                parts);
+                parts,
+                end);
     }
 
     private List<UUID> claimsToRuleOn(RoundContext context) {

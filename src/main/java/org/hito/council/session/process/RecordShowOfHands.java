@@ -144,6 +144,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
         FormSchema asked = form.schema().localised(texts.of(form, LocaleContextHolder.getLocale()));
         FormSchema schema = choice == null
                 ? votes.offered(votes.offered(asked, point.item(), "everybody"), point.item(), "hands.vote")
+                        .conditionallyRequiring("grounds")
                 : among(asked, rounds.last(point.item()).map(Round::choice).orElseThrow());
         Map<UUID, PersonView> known = people.all(
                 seats.stream().map(SessionSeat::person).filter(Objects::nonNull).collect(Collectors.toSet()));
