@@ -170,7 +170,7 @@ class DemonstrationTest {
         assertThat(Paper.flat(Paper.text(paper)))
                 .contains("Compra conjunta de conductores y aislantes", "Medido con las mismas empresas.")
                 .contains("Conviene fijar desde el principio quién paga el segundo año")
-                .contains("G4: Aprobado", "190.000.000 COP");
+                .contains("G4: Aprobado", "85.000.000 COP");
         assertThat(client.bytes("auditor", path)).isEqualTo(paper);
         String open = client.get("auditor", "/api/projects?status=HELD")
                 .body()
@@ -184,7 +184,7 @@ class DemonstrationTest {
     }
 
     @Test
-    void indicators_of_the_oldest_initiative_are_on_and_off_course_and_one_has_another_baseline() {
+    void indicators_of_the_oldest_initiative_are_on_course_and_one_has_another_baseline() {
         String initiative = client.get("auditor", "/api/initiatives?limit=200")
                 .body()
                 .path("items")
@@ -202,7 +202,7 @@ class DemonstrationTest {
                 .valueStream()
                 .toList();
 
-        assertThat(indicators).extracting(it -> it.path("reading").asString()).contains("ON_COURSE", "OFF_COURSE");
+        assertThat(indicators).extracting(it -> it.path("reading").asString()).hasSize(4).containsOnly("ON_COURSE");
         assertThat(indicators).extracting(it -> it.path("series").asInt()).contains(2);
         assertThat(indicators).extracting(it -> it.path("subject").asString()).contains("INITIATIVE", "CLUSTER");
     }
@@ -224,7 +224,7 @@ class DemonstrationTest {
                 .containsExactly("APPROVED", "PENDING", "PENDING", "PENDING");
         assertThat(milestones(all, "Servicios de Medicina y Odontología")).startsWith("RETURNED");
         assertThat(milestones(all, "Tecnologías de la Información y las Comunicaciones"))
-                .startsWith("APPROVED", "HELD");
+                .startsWith("HELD");
     }
 
     @Test

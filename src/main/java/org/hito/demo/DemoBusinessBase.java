@@ -62,11 +62,11 @@ class DemoBusinessBase implements DemoFeature {
         return List.of(
                 new Act(BY, today.minusDays(201), this::addTaxIds),
                 new Act(BY, today.minusDays(200), this::defineCodes),
-                new Act(BY, today.minusDays(199), () -> load(today.minusDays(205), IntStream.range(0, 160), "")),
+                new Act(BY, today.minusDays(199), () -> load(today.minusDays(205), IntStream.range(0, 48), "")),
                 new Act(
                         BY,
                         today.minusDays(18),
-                        () -> load(today.minusDays(22), IntStream.range(7, 178), "Iluminación Andina")));
+                        () -> load(today.minusDays(22), IntStream.range(3, 55), "Iluminación Andina")));
     }
 
     private List<Organisation> participants() {

@@ -3,6 +3,7 @@ package org.hito.demo;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.demo.DatedActs.Act;
 import org.hito.finance.contribution.Contributions;
 import org.hito.finance.contribution.RecordContribution;
@@ -16,7 +17,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Two funders pay for one project, so that their statements show direct and shared expenses. */
+/** The receipts and expenses of projects. Two funders pay for the laboratory, so that their statements show direct and shared expenses. */
 @Component
 @Profile("demo")
 class DemoFunders implements DemoFeature {
@@ -56,9 +57,8 @@ class DemoFunders implements DemoFeature {
 
     @Override
     public List<Act> acts(LocalDate today) {
-        Sample sample = texts.read("funders.json", today, Sample.class);
-        return sample.steps().stream()
-                .map(it -> new Act(it.by(), it.day(), () -> play(sample, it)))
+        return Stream.of(texts.read("funders.json", today, Sample[].class))
+                .flatMap(sample -> sample.steps().stream().map(it -> new Act(it.by(), it.day(), () -> play(sample, it))))
                 .toList();
     }
 

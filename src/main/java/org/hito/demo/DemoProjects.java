@@ -1,7 +1,6 @@
 package org.hito.demo;
 
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -15,7 +14,6 @@ import org.hito.demo.Story.Decided;
 import org.hito.demo.Story.Venture;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.project.money.RecordSpending;
 import org.hito.project.proposal.ProposeProjectStart;
 import org.hito.project.register.GateDeciders;
 import org.hito.project.register.Projects;
@@ -118,7 +116,6 @@ class DemoProjects {
             if (open.isEmpty()
                     || decided == venture.gates().size()
                             && ONLY_BEFORE_A_GATE.contains(open.get().kebab())) {
-                spendings(venture, initiative, project);
                 return null;
             }
             TaskRow task = open.get();
@@ -199,16 +196,5 @@ class DemoProjects {
                 .findFirst()
                 .orElseThrow()
                 .getKey();
-    }
-
-    private void spendings(Venture venture, UUID initiative, UUID project) {
-        List<ObjectNode> all = venture.spendings() == null ? List.of() : venture.spendings();
-        String day = acts.today().toString();
-        all.forEach(it -> acts.run(
-                DIRECTOR,
-                () -> commands.submit(RecordSpending.class, project, (ObjectNode) acts.withEvidence(
-                        it.put("spentOn", day),
-                        initiative,
-                        commands.form(RecordSpending.class, project).reference()))));
     }
 }

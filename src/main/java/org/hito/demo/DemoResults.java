@@ -22,7 +22,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What an initiative that operates has measured: one indicator on course, one far from it, one with another baseline. */
+/** Defines and measures the indicators of the operating initiative. The council changes the baseline of one of them. */
 @Component
 @Profile("demo")
 class DemoResults {

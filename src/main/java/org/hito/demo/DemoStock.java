@@ -16,6 +16,7 @@ import org.hito.finance.contribution.SpendContribution;
 import org.hito.finance.receivable.Charge;
 import org.hito.finance.receivable.ChargeList;
 import org.hito.finance.receivable.RecordPayment;
+import org.hito.firms.deal.RecordDirectDeal;
 import org.hito.firms.service.DeliverService;
 import org.hito.firms.service.RegisterService;
 import org.hito.firms.service.ServiceAlreadyGiven;
@@ -123,6 +124,8 @@ class DemoStock {
             case REFUSED -> refused(initiative, it);
             case "answer" -> needs.answer(initiative, String.valueOf(it.of()), data, it.day());
             case "market" -> needs.step(initiative, data.put("firm", firm(String.valueOf(it.firm()))), it.day());
+            case "deal" ->
+                commands.submit(RecordDirectDeal.class, initiative, dated(it).put("seller", firm(String.valueOf(it.firm()))));
             case "account" ->
                 people.change(
                         acts.id(String.valueOf(it.of())), new PeopleRegister.Change(null, null, null, null, it.firm()));

@@ -5,7 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.time.LocalDate;
 import java.util.Map;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +16,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
- * Texts of the demonstration: answers by form in {@code demo/answers.json}, where <code>{{word}}</code> stands for a word of
- * the initiative and <code>{{today}}</code>, <code>{{today-30}}</code> for a day counted from the day of the answer.
+ * Reads the demonstration's data files. {@code demo/answers.json} has the default answers of each form. In an answer,
+ * <code>{{word}}</code> is a value of the initiative or project, and <code>{{today-30}}</code> and <code>{{year+1}}</code> count from
+ * the day of the answer. A placeholder that is the whole answer and resolves to digits becomes a number.
  */
 @Component
 @Profile("demo")
@@ -29,6 +31,7 @@ class DemoTexts {
 
     private static final Pattern DAY = Pattern.compile("(today|january)([+-][0-9]+)?");
 
+    private static final Pattern DIGITS = Pattern.compile("[0-9]+");
     private static final int DAYS_TO_REPORT = 26;
 
     private final JsonMapper json;
@@ -41,8 +44,8 @@ class DemoTexts {
 
     /**
      * The story as seen from the day of the first start: {@code "today-40"} alone in a text is forty days before it, and
-     * {@code "january-40"} forty days before its year began, for what goes by the calendar. Until the council has had the report
-     * on a year that year goes on, so that there are two closed ones on any day.
+     * {@code "january-40"} forty days before its year began, for what goes by the calendar. The previous year goes on
+     * until the council has approved the new plan, so that two years are closed and one is running on any day.
      */
     Story story(LocalDate today) {
         return read("community.json", today, Story.class);
@@ -57,10 +60,10 @@ class DemoTexts {
         return mapped(node, text -> {
             Matcher day = DAY.matcher(text);
             if (!day.matches()) {
-                return text;
+                return StringNode.valueOf(text);
             }
             LocalDate january = today.minusDays(DAYS_TO_REPORT).withDayOfYear(1);
-            return day(day.group(1).equals("today") ? today : january, day.group(2));
+            return StringNode.valueOf(day(day.group(1).equals("today") ? today : january, day.group(2)));
         });
     }
 
@@ -75,13 +78,17 @@ class DemoTexts {
     }
 
     JsonNode spoken(JsonNode node, Map<String, String> words, LocalDate today) {
-        return mapped(node, text -> spoken(text, words, today));
+        return mapped(node, text -> {
+            String value = spoken(text, words, today);
+            boolean number = WORD.matcher(text).matches() && DIGITS.matcher(value).matches();
+            return number ? json.readTree(value) : StringNode.valueOf(value);
+        });
     }
 
     /** The same tree with every text changed. */
-    private JsonNode mapped(JsonNode node, UnaryOperator<String> change) {
+    private JsonNode mapped(JsonNode node, Function<String, JsonNode> change) {
         if (node.isString()) {
-            return json.getNodeFactory().stringNode(change.apply(node.asString()));
+            return change.apply(node.asString());
         }
         if (node instanceof ArrayNode array) {
             ArrayNode copy = json.createArrayNode();
@@ -97,7 +104,11 @@ class DemoTexts {
     }
 
     private static String day(LocalDate today, @Nullable String days) {
-        return today.plusDays(days == null ? 0 : Integer.parseInt(days)).toString();
+        return today.plusDays(offset(days)).toString();
+    }
+
+    private static int offset(@Nullable String signed) {
+        return signed == null ? 0 : Integer.parseInt(signed);
     }
 
     private static String spoken(String text, Map<String, String> words, LocalDate today) {
@@ -106,6 +117,9 @@ class DemoTexts {
             String word = found.group(1);
             if (word.equals("today")) {
                 return day(today, found.group(2));
+            }
+            if (word.equals("year")) {
+                return String.valueOf(today.getYear() + offset(found.group(2)));
             }
             String value = words.get(word);
             if (value == null) {

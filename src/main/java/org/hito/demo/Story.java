@@ -82,7 +82,6 @@ record Story(
      * @param gates what is decided at its gates; the story ends before the next
      * @param votes of the council, where it decides
      * @param data answers to its forms that differ from those of all projects
-     * @param spendings answers to their form, without the day
      */
     record Venture(
             String initiative,
@@ -93,8 +92,7 @@ record Story(
             ObjectNode proposal,
             List<Decided> gates,
             @Nullable List<Cast> votes,
-            @Nullable Map<String, ObjectNode> data,
-            @Nullable List<ObjectNode> spendings) {}
+            @Nullable Map<String, ObjectNode> data) {}
 
     /** @param until of a hold, else null */
     record Decided(String decision, String grounds, @Nullable LocalDate until) {}
@@ -103,7 +101,7 @@ record Story(
      * Something that is recorded beside the tasks.
      *
      * @param initiative its name
-     * @param what {@code contribution}, {@code receipt}, {@code spending}, {@code service}, {@code delivery}, {@code payment} of one, {@code answer} to a need, {@code outcome} of it, {@code market} where the firm takes a step, {@code account} of the person {@code of} who signs in for the firm, {@code refused}: a delivery that is, or what {@link DemoEncounters} knows
+     * @param what {@code contribution}, {@code receipt}, {@code spending}, {@code service}, {@code delivery}, {@code payment} of one, {@code answer} to a need, {@code outcome} of it, {@code deal} that the firm closes without an event, {@code market} where the firm takes a step, {@code account} of the person {@code of} who signs in for the firm, {@code refused}: a delivery that is, or what {@link DemoEncounters} knows
      * @param of purpose of the contribution, name of the service or encounter, or how the need begins
      * @param data answers to its form, without day and ids
      */

@@ -3,7 +3,9 @@ package org.hito.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +25,41 @@ class DemoTextsTest {
         assertThat(oldest.until(today))
                 .filteredOn(step -> step.data() != null && step.data().containsKey("evaluate-year"))
                 .hasSize(2);
+    }
+
+    @Test
+    void exactlyOneActionIsOverdueOnEveryDayOfALeapYearAndTheJanuaryAfter() {
+        LocalDate.of(2028, 1, 1).datesUntil(LocalDate.of(2029, 2, 1)).forEach(today ->
+                assertThat(overdueEnds(today)).as("%s", today).containsExactly(today.minusDays(3)));
+    }
+
+    private List<LocalDate> overdueEnds(LocalDate today) {
+        List<Story.Step> steps = texts.story(today).initiatives().get(0).until(today);
+        JsonNode plan = lastActions(steps, "plan-year");
+        JsonNode report = lastActions(steps, "report-quarter");
+        return IntStream.range(0, plan.size())
+                .filter(row -> report.path(row).path("progress").asInt(0) < 100)
+                .mapToObj(row -> LocalDate.parse(plan.get(row).path("end").asString()))
+                .filter(today::isAfter)
+                .toList();
+    }
+
+    private static JsonNode lastActions(List<Story.Step> steps, String form) {
+        return steps.stream()
+                .filter(step -> form.equals(step.until()))
+                .reduce((earlier, later) -> later)
+                .orElseThrow()
+                .data()
+                .get(form)
+                .path("actions");
+    }
+
+    @Test
+    void onlyAPlaceholderOnItsOwnBecomesANumber() {
+        JsonNode answers = JsonMapper.shared().valueToTree(List.of("{{jobs}}", "{{year-1}}", "En {{year+10}}", "3511"));
+
+        assertThat(texts.spoken(answers, Map.of("jobs", "11800"), LocalDate.of(2030, 5, 1)))
+                .hasToString("[11800,2029,\"En 2040\",\"3511\"]");
     }
 
     @Test

@@ -1,0 +1,53 @@
+package org.hito.demo;
+
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.MovableClock;
+import org.hito.testing.OwnContext;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.ApplicationArguments;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.annotation.Order;
+import org.springframework.test.context.TestPropertySource;
+
+/** Repeats the checks after a first start on 2 January of next year. {@code -Ddemo.day=04-05} chooses another month and day. */
+@OwnContext("creates the demonstration on another date")
+@EnabledIf("org.hito.testing.Depth#isThorough")
+@TestPropertySource(properties = "demo.cached=false")
+@Import(DemoOnAnotherDayIT.FirstStart.class)
+class DemoOnAnotherDayIT extends DemoHealthTest {
+
+    @BeforeEach
+    void returnToThatDay(@Autowired FirstStart start) {
+        start.moveClock();
+    }
+
+    /** Runs after the people are created and before {@link DemoSeeding}. */
+    @Order(0)
+    static class FirstStart implements ApplicationRunner {
+
+        private static final MonthDay DAY = MonthDay.parse("--" + System.getProperty("demo.day", "01-02"));
+
+        private final MovableClock clock;
+        private final Instant moment;
+
+        FirstStart(MovableClock clock, CommunityCalendar calendar) {
+            this.clock = clock;
+            this.moment = calendar.at(DAY.atYear(calendar.today().getYear() + 1), LocalTime.NOON);
+        }
+
+        @Override
+        public void run(ApplicationArguments arguments) {
+            moveClock();
+        }
+
+        void moveClock() {
+            clock.moveTo(moment);
+        }
+    }
+}
