@@ -202,7 +202,10 @@ class DemonstrationTest {
                 .valueStream()
                 .toList();
 
-        assertThat(indicators).extracting(it -> it.path("reading").asString()).hasSize(4).containsOnly("ON_COURSE");
+        assertThat(indicators)
+                .extracting(it -> it.path("reading").asString())
+                .hasSize(4)
+                .containsOnly("ON_COURSE");
         assertThat(indicators).extracting(it -> it.path("series").asInt()).contains(2);
         assertThat(indicators).extracting(it -> it.path("subject").asString()).contains("INITIATIVE", "CLUSTER");
     }

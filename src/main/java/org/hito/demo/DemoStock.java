@@ -125,7 +125,8 @@ class DemoStock {
             case "answer" -> needs.answer(initiative, String.valueOf(it.of()), data, it.day());
             case "market" -> needs.step(initiative, data.put("firm", firm(String.valueOf(it.firm()))), it.day());
             case "deal" ->
-                commands.submit(RecordDirectDeal.class, initiative, dated(it).put("seller", firm(String.valueOf(it.firm()))));
+                commands.submit(
+                        RecordDirectDeal.class, initiative, dated(it).put("seller", firm(String.valueOf(it.firm()))));
             case "account" ->
                 people.change(
                         acts.id(String.valueOf(it.of())), new PeopleRegister.Change(null, null, null, null, it.firm()));

@@ -80,7 +80,8 @@ class DemoTexts {
     JsonNode spoken(JsonNode node, Map<String, String> words, LocalDate today) {
         return mapped(node, text -> {
             String value = spoken(text, words, today);
-            boolean number = WORD.matcher(text).matches() && DIGITS.matcher(value).matches();
+            boolean number =
+                    WORD.matcher(text).matches() && DIGITS.matcher(value).matches();
             return number ? json.readTree(value) : StringNode.valueOf(value);
         });
     }

@@ -38,7 +38,11 @@ class DemoHealthTest {
         List<JsonNode> portfolio = items("director", "/api/portfolio");
 
         assertThat(portfolio)
-                .as("%s", portfolio.stream().map(it -> it.path("health").findValuesAsString("text")).toList())
+                .as(
+                        "%s",
+                        portfolio.stream()
+                                .map(it -> it.path("health").findValuesAsString("text"))
+                                .toList())
                 .extracting(it -> it.at("/health/overall").asString())
                 .filteredOn("ON_TRACK"::equals)
                 .hasSize(4);
@@ -77,7 +81,8 @@ class DemoHealthTest {
     void threeInitiativesHaveFinishedAProjectWithinItsBudget() {
         assertThat(items("auditor", "/api/projects?status=CLOSED"))
                 .hasSize(3)
-                .allSatisfy(it -> assertThat(it.at("/budget/spent").asDouble() / it.at("/budget/total").asDouble())
+                .allSatisfy(it -> assertThat(it.at("/budget/spent").asDouble()
+                                / it.at("/budget/total").asDouble())
                         .isBetween(0.9, 1.0))
                 .extracting(it -> it.path("initiative"))
                 .doesNotHaveDuplicates();
@@ -102,18 +107,25 @@ class DemoHealthTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"deals", "deliveries"})
+    @ValueSource(strings = {"deals", "service-deliveries"})
     void firmsOfThreeInitiativesHaveBenefitedInTheLastMonth(String table) {
         LocalDate monthAgo = calendar.today().minusMonths(1);
 
         assertThat(items("auditor", "/api/tables/" + table + ".json").stream()
-                        .filter(it -> LocalDate.parse(it.required("day").asString()).isAfter(monthAgo))
+                        .filter(it ->
+                                LocalDate.parse(it.required("date").asString()).isAfter(monthAgo))
                         .map(it -> it.required("initiative"))
                         .distinct())
                 .hasSizeGreaterThanOrEqualTo(3);
     }
 
     private List<JsonNode> items(String person, String path) {
-        return new ApiClient(port, as).get(person, path).must(200).body().path("items").valueStream().toList();
+        return new ApiClient(port, as)
+                .get(person, path)
+                .must(200)
+                .body()
+                .path("items")
+                .valueStream()
+                .toList();
     }
 }

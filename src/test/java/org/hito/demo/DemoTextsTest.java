@@ -29,8 +29,9 @@ class DemoTextsTest {
 
     @Test
     void exactlyOneActionIsOverdueOnEveryDayOfALeapYearAndTheJanuaryAfter() {
-        LocalDate.of(2028, 1, 1).datesUntil(LocalDate.of(2029, 2, 1)).forEach(today ->
-                assertThat(overdueEnds(today)).as("%s", today).containsExactly(today.minusDays(3)));
+        LocalDate.of(2028, 1, 1)
+                .datesUntil(LocalDate.of(2029, 2, 1))
+                .forEach(today -> assertThat(overdueEnds(today)).as("%s", today).containsExactly(today.minusDays(3)));
     }
 
     private List<LocalDate> overdueEnds(LocalDate today) {

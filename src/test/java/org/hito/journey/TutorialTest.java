@@ -57,7 +57,9 @@ class TutorialTest {
         approve("tecnologias", "chair", "council1", "council2", "council4");
         approve("construccion", "council4", "chair");
 
-        assertThat(get("/api/portfolio").findValuesAsString("overall")).hasSize(6).containsOnly("ON_TRACK");
+        assertThat(get("/api/portfolio").findValuesAsString("overall"))
+                .hasSize(6)
+                .containsOnly("ON_TRACK");
     }
 
     private void finishTheAction() {
@@ -76,8 +78,12 @@ class TutorialTest {
     private void collectTheCharge() {
         String page = overdue("Mediciones Bello").path("url").asString();
         assertOffers(DIRECTOR, page, "Record a payment");
-        JsonNode file = client.upload(DIRECTOR, id("energia"), "recibo.pdf", ApiClient.PDF).must(201).body();
-        submit(page + "/payments", Map.of("day", today(), "amount", typed(2_300_000), "evidence", List.of(file.path("id"))));
+        JsonNode file = client.upload(DIRECTOR, id("energia"), "recibo.pdf", ApiClient.PDF)
+                .must(201)
+                .body();
+        submit(
+                page + "/payments",
+                Map.of("day", today(), "amount", typed(2_300_000), "evidence", List.of(file.path("id"))));
     }
 
     private void resumeTheProject() {
@@ -119,11 +125,18 @@ class TutorialTest {
 
     private JsonNode overdue(String title) {
         assertThat(tutorial).contains(title);
-        return overdue().stream().filter(it -> it.path("title").asString().contains(title)).findFirst().orElseThrow();
+        return overdue().stream()
+                .filter(it -> it.path("title").asString().contains(title))
+                .findFirst()
+                .orElseThrow();
     }
 
     private List<JsonNode> overdue() {
-        return get("/api/inbox").path("items").valueStream().filter(it -> it.path("overdue").asBoolean()).toList();
+        return get("/api/inbox")
+                .path("items")
+                .valueStream()
+                .filter(it -> it.path("overdue").asBoolean())
+                .toList();
     }
 
     private String level(String name) {

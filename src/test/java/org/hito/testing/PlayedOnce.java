@@ -27,7 +27,9 @@ class PlayedOnce implements ApplicationContextInitializer<ConfigurableApplicatio
     public void initialize(ConfigurableApplicationContext context) {
         ConfigurableEnvironment environment = context.getEnvironment();
         // a test that brings a database of its own has its reasons
-        if (environment.acceptsProfiles(Profiles.of("demo")) && FreshDatabase.isUsedBy(environment) && environment.getProperty("demo.cached", Boolean.class, true)) {
+        if (environment.acceptsProfiles(Profiles.of("demo"))
+                && FreshDatabase.isUsedBy(environment)
+                && environment.getProperty("demo.cached", Boolean.class, true)) {
             try {
                 begin(context);
             } catch (IOException | SQLException e) {
