@@ -251,7 +251,7 @@ class SameFiguresTest {
         }
         assertThat(rows.findParents("kind"))
                 .anyMatch(it -> it.path("kind").asString().equals("ACTION")
-                        && it.path("level").asString().equals("OFF_TRACK"));
+                        && it.path("level").asString().equals("AT_RISK"));
     }
 
     private String energy() {
