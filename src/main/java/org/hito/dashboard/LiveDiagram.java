@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.dashboard.next.WhoCan;
 import org.hito.form.FormValue;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -98,6 +99,7 @@ public class LiveDiagram {
     private final ProjectAccess projects;
     private final YearTold years;
     private final Past past;
+    private final WhoCan whoCan;
 
     LiveDiagram(
             Processes processes,
@@ -109,7 +111,8 @@ public class LiveDiagram {
             HistorySight sight,
             ProjectAccess projects,
             YearTold years,
-            Past past) {
+            Past past,
+            WhoCan whoCan) {
         this.processes = processes;
         this.models = models;
         this.tasks = tasks;
@@ -120,6 +123,7 @@ public class LiveDiagram {
         this.projects = projects;
         this.years = years;
         this.past = past;
+        this.whoCan = whoCan;
     }
 
     public Life of(Initiative initiative) {
@@ -227,26 +231,32 @@ public class LiveDiagram {
     }
 
     private List<Act> acts(Life life, List<TaskTrace> traces) {
-        Map<UUID, PersonView> names = people.all(traces.stream()
-                .flatMap(it -> Stream.of(it.assignee(), it.doneBy()))
-                .filter(Objects::nonNull)
-                .collect(Collectors.toSet()));
+        Map<UUID, PersonView> names = people.all(
+                traces.stream().flatMap(it -> Stream.ofNullable(it.doneBy())).collect(Collectors.toSet()));
         Set<String> mine = traces.stream().anyMatch(TaskTrace::open)
                 ? myTasks.page(life.initiative(), MyTasks.Scope.BOTH, null, PageLimit.MAX).items().stream()
                         .map(MyTasks.TaskView::id)
                         .collect(Collectors.toSet())
                 : Set.of();
-        return traces.stream().map(it -> act(life, it, names, mine)).toList();
+        Map<String, String> inCharge = whoCan.namesIn(
+                life.initiative(),
+                traces.stream().filter(TaskTrace::open).map(TaskTrace::id).toList());
+        return traces.stream()
+                .map(it -> act(life, it, it.open() ? inCharge.get(it.id()) : doneBy(it, names), mine))
+                .toList();
     }
 
-    private Act act(Life life, TaskTrace trace, Map<UUID, PersonView> names, Set<String> mine) {
-        UUID person = trace.open() ? trace.assignee() : trace.doneBy();
-        PersonView who = person == null ? null : names.get(person);
+    private static @Nullable String doneBy(TaskTrace trace, Map<UUID, PersonView> names) {
+        PersonView person = trace.doneBy() == null ? null : names.get(trace.doneBy());
+        return person == null ? null : person.displayName();
+    }
+
+    private Act act(Life life, TaskTrace trace, @Nullable String who, Set<String> mine) {
         boolean entered = trace.doneAt() != null && trace.seat() == null;
         boolean visible = entered && life.readable().test(Objects.requireNonNull(trace.doneAt()));
         return new Act(
                 trace,
-                who == null ? null : who.displayName(),
+                who,
                 trace.open() && mine.contains(trace.id()) ? "/tasks/" + trace.id() : null,
                 visible ? reading.form(trace.id()) : List.of(),
                 entered && !visible);

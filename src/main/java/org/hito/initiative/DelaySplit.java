@@ -5,21 +5,29 @@ import java.util.Optional;
 import org.hito.platform.WorkingDays;
 
 /**
- * Splits the postponement of a date into the delay that exists already and the days that are added to it, in working days.
+ * Splits the postponement of a date into three parts, in working days.
  *
+ * @param existing the delay until today, as every list shows it
+ * @param forecast the further delay that the remaining work is expected to cause
  * @param earliest the day that is expected without any added days
  */
-public record DelaySplit(int existing, int added, LocalDate earliest) {
+public record DelaySplit(int existing, int forecast, int added, LocalDate earliest) {
 
     /** Empty unless the new date is later than the planned one and no earlier than the expected one. */
-    public static Optional<DelaySplit> of(LocalDate planned, LocalDate expected, LocalDate proposed, WorkingDays days) {
+    public static Optional<DelaySplit> of(
+            LocalDate planned, LocalDate today, LocalDate expected, LocalDate proposed, WorkingDays days) {
         LocalDate earliest = expected.isAfter(planned) ? expected : planned;
-        return proposed.isAfter(planned) && !proposed.isBefore(earliest)
-                ? Optional.of(new DelaySplit(days.shift(planned, earliest), days.shift(earliest, proposed), earliest))
-                : Optional.empty();
+        if (!proposed.isAfter(planned) || proposed.isBefore(earliest)) {
+            return Optional.empty();
+        }
+        // A delay of only days off counts as one day, which the other parts must not count again.
+        int existing = days.late(planned, today);
+        int forecast = Math.max(0, days.shift(planned, earliest) - existing);
+        int added = Math.max(0, days.shift(planned, proposed) - existing - forecast);
+        return Optional.of(new DelaySplit(existing, forecast, added, earliest));
     }
 
     public int total() {
-        return existing + added;
+        return existing + forecast + added;
     }
 }

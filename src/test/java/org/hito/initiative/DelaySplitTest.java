@@ -19,20 +19,20 @@ class DelaySplitTest {
             new CommunityCalendar(new CommunityProfile("Prueba", ZoneId.of("America/Bogota")), Clock.systemUTC()));
 
     @Test
-    void theExistingDelayIsNotCountedAsAdded() {
-        assertThat(DelaySplit.of(PLANNED, PLANNED.plusWeeks(2), PLANNED.plusWeeks(3), days))
-                .contains(new DelaySplit(10, 5, PLANNED.plusWeeks(2)));
+    void theExistingDelayEndsTodayAndExcludesTheForecast() {
+        assertThat(DelaySplit.of(PLANNED, PLANNED.plusDays(3), PLANNED.plusWeeks(2), PLANNED.plusWeeks(3), days))
+                .contains(new DelaySplit(3, 7, 5, PLANNED.plusWeeks(2)));
     }
 
     @Test
     void workThatIsOnTimeHasNoExistingDelay() {
-        assertThat(DelaySplit.of(PLANNED, PLANNED.minusWeeks(1), PLANNED.plusWeeks(3), days))
-                .contains(new DelaySplit(0, 15, PLANNED));
+        assertThat(DelaySplit.of(PLANNED, PLANNED.minusWeeks(2), PLANNED.minusWeeks(1), PLANNED.plusWeeks(3), days))
+                .contains(new DelaySplit(0, 0, 15, PLANNED));
     }
 
     @Test
     void aDateBeforeTheExpectedOneAddsNothing() {
-        assertThat(DelaySplit.of(PLANNED, PLANNED.plusWeeks(2), PLANNED.plusWeeks(1), days))
+        assertThat(DelaySplit.of(PLANNED, PLANNED, PLANNED.plusWeeks(2), PLANNED.plusWeeks(1), days))
                 .isEmpty();
     }
 }

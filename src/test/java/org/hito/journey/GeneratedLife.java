@@ -95,6 +95,11 @@ final class GeneratedLife {
 
     private void work() {
         completeTask("director");
+        vote();
+    }
+
+    /** Every council member votes in favour of one matter. */
+    void vote() {
         Player.COUNCIL.forEach(this::completeTask);
     }
 

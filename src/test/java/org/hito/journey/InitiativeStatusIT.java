@@ -6,8 +6,11 @@ import static org.hito.journey.StatusOracle.OFF;
 import static org.hito.journey.StatusOracle.ON;
 import static org.hito.journey.StatusOracle.RISK;
 import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.get;
+import static org.springframework.test.web.servlet.request.MockMvcRequestBuilders.post;
 
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -116,7 +119,7 @@ class InitiativeStatusIT {
                 overall.add(status.path("overall").asString());
             }
         }
-        assertThat(overall).contains(ON, RISK, OFF);
+        assertThat(overall).contains(ON, RISK);
     }
 
     @Test
@@ -129,7 +132,7 @@ class InitiativeStatusIT {
         life.waitDays(1);
 
         JsonNode status = status(life, "director");
-        assertThat(levels(status)).containsEntry("FUNDING", OFF);
+        assertThat(levels(status)).containsEntry("FUNDING", RISK);
         assertThat(Stream.of("pledged", "received", "overdue", "projectFunds")
                         .map(it -> status.at("/money/0/" + it).asInt()))
                 .containsExactly(1000, 400, 600, 70);
@@ -140,7 +143,7 @@ class InitiativeStatusIT {
         GeneratedLife life = life("MOBILISATION", 0);
         String project = life.propose();
         String pledge = life.pledge(project, 70, "COP", 0);
-        life.waitDays(30);
+        life.waitDays(60);
 
         assertThat(status(life, "auditor").findValuesAsString("url"))
                 .contains("/projects/" + project, "/contributions/" + pledge);
@@ -173,6 +176,176 @@ class InitiativeStatusIT {
         assertThat(status(life, "council2").toString()).doesNotContain("/years/");
         assertThat(overview(life, "council2")).contains("health-title").doesNotContain("#action-", "year-title");
         assertThat(overview(life, "director")).contains("/expenses/new", "/measurements/new");
+    }
+
+    @Test
+    void anOverdueActionThatIsMovedStaysAtRiskAndKeepsItsFirstDateAndReason() {
+        GeneratedLife life = operating(0);
+        String first = calendar.today().plusDays(90).toString();
+        life.waitDays(125);
+        JsonNode year = life.client()
+                .get("director", "/api/initiatives/" + life.id() + "/years")
+                .body()
+                .at("/items/0");
+        String plan =
+                "/initiatives/" + life.id() + "/years/" + year.path("year").asInt();
+        List<String> actions = year.path("actions")
+                .valueStream()
+                .map(it -> plan + "/actions/" + it.path("id").asString())
+                .toList();
+        String action = actions.get(0);
+        actions.stream().skip(1).forEach(it -> report(life, it, Map.of("progress", 100)));
+        assertThat(levels(status(life, "director"))).containsEntry("PLAN", OFF);
+        assertThat(page(life, plan)).contains(badge(OFF));
+
+        JsonNode moved = report(
+                life,
+                action,
+                Map.of("progress", 50, "end", calendar.today().plusDays(5).toString()));
+        assertThat(moved.at("/warnings/0/code").asString()).isEqualTo("MOVED_WITHOUT_REASON");
+        assertThat(overview(life, "director")).contains("Sin motivo registrado");
+        assertThat(moveOnPage(action, " ", 422)).contains("#tell-grounds");
+        moveOnPage(action + "/preview", "", 200);
+        moveOnPage(action, "Se aplazó la <feria> {0}", 302);
+
+        JsonNode status = status(life, "council1");
+        assertThat(levels(status))
+                .containsEntry("PLAN", RISK)
+                .isEqualTo(new StatusOracle(life.client(), calendar, life.id()).levels());
+        assertThat(status.at("/rescheduled/0/firstDue").asString()).isEqualTo(first);
+        assertThat(page(life, plan)).contains(badge(RISK));
+        for (String path : List.of(plan, action, "/initiatives/" + life.id())) {
+            assertThat(page(life, path))
+                    .contains("Fecha inicial: 6 may 2041", "Motivo: Se aplazó la &lt;feria&gt; {0}");
+        }
+
+        report(life, action, Map.of("progress", 100));
+        assertThat(levels(status(life, "director"))).containsEntry("PLAN", ON);
+        assertThat(status(life, "director").path("rescheduled")).hasSize(1);
+    }
+
+    @Test
+    void aVoteThatIsCalledAgainAndAgainCountsFromItsFirstLapse() {
+        GeneratedLife life = operating(0);
+        life.submitAnnualReport();
+        assertThat(levels(status(life, "director"))).containsEntry("SCHEDULE", ON);
+
+        for (int day = 0; day <= 32; day += 4) {
+            String round = openRound(life);
+            life.client()
+                    .post("chair", "/api/rounds/" + round + "/close", Map.of("grounds", "Nadie votó"))
+                    .must(200);
+            assertThat(levels(status(life, "council1")))
+                    .as("day %d", day)
+                    .containsEntry("SCHEDULE", day > 30 ? OFF : RISK);
+            life.waitDays(4);
+        }
+        assertThat(overview(life, "council1")).contains("9 votaciones sin quórum desde el 5 feb 2041");
+
+        life.vote();
+        assertThat(overview(life, "council1")).doesNotContain("sin quórum desde");
+    }
+
+    @Test
+    void aGateHasTheSameMarkAndTheSamePersonOnEveryPage() {
+        GeneratedLife life = life("MOBILISATION", 0);
+        String project = "/projects/" + life.propose();
+        String board = "/initiatives/" + life.id() + "/projects";
+        assertThat(page(life, board)).doesNotContain("status-mark");
+
+        for (String level : List.of(RISK, OFF)) {
+            life.waitDays(30);
+            assertThat(levels(status(life, "director"))).containsEntry("PROJECTS", level);
+            for (String path : List.of(board, board + "?stage=IDEA", project)) {
+                assertThat(page(life, path)).contains(badge(level), "La decisión venció");
+            }
+        }
+        String name = as.view("director").displayName();
+        JsonNode gate = new Player(life.client())
+                .tasks("director", life.id()).stream()
+                        .filter(it -> it.hasNonNull("project"))
+                        .findFirst()
+                        .orElseThrow();
+        assertThat(page(life, project)).contains("A cargo de " + name);
+        assertThat(page(life, "/tasks/" + gate.path("id").asString()))
+                .containsSubsequence("class=\"holder\"", name, "/claim")
+                .doesNotContain("Sin asignar");
+    }
+
+    @Test
+    void aLateMilestoneHasOneDelayAndStaysAtRiskOnceItIsMoved() {
+        GeneratedLife life = life("MOBILISATION", 0);
+        life.vote(); // confirms the import
+        String home = "/initiatives/" + life.id();
+        JsonNode initiative = life.client().get("director", "/api" + home).body();
+        LocalDate planned =
+                LocalDate.parse(initiative.at("/milestones/0/planned").asString());
+        life.waitDays((int) ChronoUnit.DAYS.between(calendar.today(), planned) + 40);
+        int lateBy = life.client()
+                .get(
+                        "director",
+                        "/api/portfolio?q=" + initiative.path("reference").asString())
+                .body()
+                .at("/items/0/lateBy")
+                .asInt();
+
+        assertThat(page(life, home + "/plan?days=15")).contains("id=\"delay-existing\">" + lateBy + "<");
+        assertThat(status(life, "director").at("/dimensions/0/reasons")).hasSize(1);
+        assertThat(levels(status(life, "director"))).containsEntry("SCHEDULE", OFF);
+
+        Map<String, Object> move = Map.of(
+                "phase",
+                "MOBILISATION",
+                "planned",
+                calendar.today().plusDays(20).toString(),
+                "following",
+                true,
+                "grounds",
+                "Faltan firmas");
+        life.client().post("director", "/api" + home + "/plan", move).must(200);
+        assertThat(levels(status(life, "director")))
+                .containsEntry("SCHEDULE", RISK)
+                .isEqualTo(new StatusOracle(life.client(), calendar, life.id()).levels());
+        assertThat(overview(life, "director")).contains("Venció el cierre de la movilización", "Motivo: Faltan firmas");
+    }
+
+    private static String openRound(GeneratedLife life) {
+        return life.client()
+                .get("director", "/api/rounds?initiative=" + life.id())
+                .body()
+                .path("items")
+                .valueStream()
+                .filter(it -> it.path("status").asString().equals("OPEN"))
+                .findFirst()
+                .orElseThrow()
+                .path("id")
+                .asString();
+    }
+
+    private static JsonNode report(GeneratedLife life, String action, Map<String, Object> progress) {
+        return life.client()
+                .post("director", "/api" + action, progress)
+                .must(200)
+                .body();
+    }
+
+    private String moveOnPage(String action, String grounds, int status) {
+        return Answer.of(
+                mvc,
+                status,
+                post(action)
+                        .with(as.visitor("director"))
+                        .param("progress", "50")
+                        .param("end", calendar.today().plusDays(20).toString())
+                        .param("grounds", grounds));
+    }
+
+    private static String badge(String level) {
+        return "data-level=\"" + level + "\"";
+    }
+
+    private String page(GeneratedLife life, String path) {
+        return life.client().page(as.session("director"), path);
     }
 
     private GeneratedLife operating(int seed) {

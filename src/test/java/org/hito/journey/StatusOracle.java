@@ -3,11 +3,15 @@ package org.hito.journey;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 import org.hito.platform.CommunityCalendar;
 import tools.jackson.databind.JsonNode;
 
@@ -24,11 +28,21 @@ final class StatusOracle {
 
     private static final List<String> SEVERITY = List.of(NONE, ON, RISK, OFF);
 
+    /** The tasks that do not hold up the whole initiative. */
+    private static final String[] SIDE_TASKS =
+            """
+            declare-primary-identity decide-enrolment check-commitments plan-meetings conclude-encounter record-need
+            record-outcome answer-invitation tell-sales tell-payment meet-condition verify-condition answer-lapse
+            prepare-coming-end name-advisers propose-groups appoint-director approve-publication
+            """
+                    .split("\\s+");
+
     private final ApiClient client;
     private final CommunityCalendar calendar;
     private final String id;
     private final String path;
     private final Map<String, String> levels = new TreeMap<>();
+    private final Set<String> postponed = new HashSet<>();
 
     StatusOracle(ApiClient client, CommunityCalendar calendar, String id) {
         this.client = client;
@@ -50,9 +64,13 @@ final class StatusOracle {
         for (JsonNode milestone : initiative.path("milestones")) {
             boolean current = milestone.path("phase").equals(initiative.path("phase"))
                     && !is(milestone, "status", "APPROVED", "APPROVED_WITH_CONDITIONS");
-            raise("SCHEDULE", OFF, !held && current && daysSince(milestone, "planned") > 0);
+            overdue("SCHEDULE", !held && current ? daysSince(milestone, "planned") : 0);
         }
-        tasks.forEach(this::yearTask);
+        tasks.stream().filter(it -> !it.hasNonNull("project")).forEach(this::task);
+        if (!held) {
+            votes();
+        }
+        postponements(initiative);
         items(path + "/years").stream()
                 .filter(it -> is(it, "status", "APPROVED", "REPORTED"))
                 .forEach(it -> it.path("actions").forEach(this::action));
@@ -64,15 +82,58 @@ final class StatusOracle {
         return levels;
     }
 
-    private void yearTask(JsonNode task) {
-        long late = daysSince(task, "due");
-        raise("SCHEDULE", OFF, late > 0 && is(task, "definition", "review-factors", "evaluate-year", "report-year"));
-        raise("SCHEDULE", late > 10 ? OFF : RISK, late > 0 && is(task, "definition", "plan-year", "report-quarter"));
+    private void task(JsonNode task) {
+        if (is(task, "definition", SIDE_TASKS)) {
+            raise("SCHEDULE", RISK, daysSince(task, "due") > 0);
+        } else if (!is(task, "definition", "record-measurement")) {
+            overdue("SCHEDULE", daysSince(task, "due"));
+        }
+    }
+
+    private void votes() {
+        items("/api/rounds?limit=200&initiative=" + id).stream()
+                .collect(Collectors.groupingBy(it -> it.requiredAt("/item/id")))
+                .values()
+                .stream()
+                .filter(rounds -> rounds.stream().noneMatch(it -> is(it, "status", "CLOSED", "WITHDRAWN")))
+                .flatMap(List::stream)
+                .forEach(this::undecided);
+    }
+
+    private void undecided(JsonNode round) {
+        if (is(round, "status", "OPEN")) {
+            // timers do not run in the test, so ballots can be overdue
+            overdue("SCHEDULE", daysSince(round, "deadline"));
+        } else if (is(round, "status", "LAPSED") || is(round, "endedBy", "SESSION")) {
+            raise("SCHEDULE", daysSince(round, "closedAt") > 30 ? OFF : RISK, true);
+        }
+    }
+
+    /** Finds the milestones and actions that were moved after their date had passed. */
+    private void postponements(JsonNode initiative) {
+        for (JsonNode entry : items(path + "/history?limit=200")) {
+            JsonNode data = entry.path("data");
+            if (is(entry, "event", "operation.action-moved")
+                    && daysSince(data.path("end"), "before") > daysSince(entry, "at")) {
+                postponed.add(data.path("planAction").asString());
+            } else if (is(entry, "event", "initiative.replanned")
+                    && daysSince(data.path("planned"), "before") > daysSince(entry, "at")) {
+                JsonNode milestone = initiative
+                        .path("milestones")
+                        .path(Integer.parseInt(data.path("milestone").asString().substring(1)) - 1);
+                raise("SCHEDULE", RISK, !is(milestone, "status", "APPROVED", "APPROVED_WITH_CONDITIONS"));
+            }
+        }
     }
 
     private void action(JsonNode action) {
         int progress = action.path("progress").asInt();
-        raise("PLAN", progress < 100 && daysSince(action, "end") > 0 ? OFF : ON, true);
+        raise("PLAN", ON, true);
+        overdue("PLAN", progress < 100 ? daysSince(action, "end") : 0);
+        raise(
+                "PLAN",
+                RISK,
+                progress < 100 && postponed.contains(action.path("id").asString()));
         raise("PLAN", RISK, progress == 0 && daysSince(action, "start") > 30);
     }
 
@@ -85,7 +146,8 @@ final class StatusOracle {
     private void funding(JsonNode funding) {
         for (JsonNode pledge : funding.path("contributions")) {
             boolean owed = !pledge.path("ended").asBoolean() && is(pledge, "status", "PROMISED", "SIGNED");
-            raise("FUNDING", owed && daysSince(pledge, "due") > 0 ? OFF : ON, true);
+            raise("FUNDING", ON, true);
+            overdue("FUNDING", owed ? daysSince(pledge, "due") : 0);
         }
         if (funding.hasNonNull("coverage")) {
             double missing = funding.at("/coverage/missing").asDouble();
@@ -98,12 +160,19 @@ final class StatusOracle {
         raise("PROJECTS", project.path("frozen").asBoolean() ? OFF : ON, true);
         for (JsonNode deliverable : project.path("deliverables")) {
             boolean owed = is(project, "gate", "G3") && is(deliverable, "status", "IN_PROGRESS");
-            raise("PROJECTS", OFF, owed && daysSince(deliverable, "dueOn") > 0);
+            overdue("PROJECTS", owed ? daysSince(deliverable, "dueOn") : 0);
         }
         for (JsonNode task : tasks) {
             boolean late = task.at("/project/id").equals(project.path("id")) && daysSince(task, "due") > 0;
-            raise("PROJECTS", is(task, "definition", "decide-gate", "decide-unmet") ? OFF : RISK, late);
+            raise("PROJECTS", RISK, late);
+            overdue(
+                    "PROJECTS",
+                    late && is(task, "definition", "decide-gate", "decide-unmet") ? daysSince(task, "due") : 0);
         }
+    }
+
+    private void overdue(String dimension, long days) {
+        raise(dimension, days > 30 ? OFF : RISK, days > 0);
     }
 
     private void raise(String dimension, String level, boolean applies) {
@@ -128,7 +197,15 @@ final class StatusOracle {
     }
 
     private List<JsonNode> items(String list) {
-        return read(list).path("items").valueStream().toList();
+        List<JsonNode> all = new ArrayList<>();
+        JsonNode page = read(list);
+        page.path("items").forEach(all::add);
+        while (page.hasNonNull("next")) {
+            page = read(list + (list.contains("?") ? "&" : "?") + "after="
+                    + page.path("next").asString());
+            page.path("items").forEach(all::add);
+        }
+        return all;
     }
 
     private JsonNode read(String resource) {

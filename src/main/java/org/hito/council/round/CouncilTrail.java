@@ -398,8 +398,9 @@ public class CouncilTrail {
     }
 
     /** By the chair, within the rule. */
-    void deadlineSet(Round round, Instant deadline) {
+    void deadlineSet(Round round, Instant deadline, @Nullable String grounds) {
         trail.record(of(round, "council.deadline-set")
+                .with("grounds", grounds)
                 .changed("deadline", round.deadline().toString(), deadline.toString()));
     }
 

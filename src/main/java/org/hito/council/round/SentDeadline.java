@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param date the day
  * @param time in 24 hours, as the clocks of the community show it; the end of the day if it is left out
+ * @param grounds why it moves; optional
  * @param others keys that the act does not take
  */
 public record SentDeadline(
         @Nullable String date,
         @Nullable String time,
+        @Nullable String grounds,
         @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
         implements ExtraKeys {}

@@ -25,6 +25,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.hito.platform.WorkingDays;
 import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -82,7 +83,8 @@ public class SetDeadline implements InputCommand<RoundContext, SentDeadline, Non
         return List.of(
                 EditField.of("date", "council.deadline.date", deadline.toLocalDate()),
                 EditField.of(
-                        "time", "council.deadline.time", deadline.toLocalTime().truncatedTo(ChronoUnit.MINUTES)));
+                        "time", "council.deadline.time", deadline.toLocalTime().truncatedTo(ChronoUnit.MINUTES)),
+                EditField.of("grounds", "moved.ask", null));
     }
 
     @Override
@@ -106,10 +108,11 @@ public class SetDeadline implements InputCommand<RoundContext, SentDeadline, Non
     public None execute(RoundContext context, SentDeadline input, InputCheck check) {
         LocalDate day = check.day("date", input.date());
         LocalTime time = check.optionalTime("time", input.time(), "17:00");
+        String grounds = check.optionalGrounds(input.grounds());
         check.validate();
         Instant deadline = time == null ? calendar.endOf(day) : calendar.at(day, time);
         within(context.round(), deadline, context.reader().now()).require();
-        move(context.round(), deadline);
+        move(context.round(), deadline, grounds);
         return None.NONE;
     }
 
@@ -119,7 +122,7 @@ public class SetDeadline implements InputCommand<RoundContext, SentDeadline, Non
         Round round = rounds.lockLast(item).orElseThrow(() -> new NotFound("problem.round-not-found"));
         if (round.open()) {
             within(round, deadline, clock.instant()).require();
-            move(round, deadline);
+            move(round, deadline, null);
         }
     }
 
@@ -134,9 +137,9 @@ public class SetDeadline implements InputCommand<RoundContext, SentDeadline, Non
                         () -> new StateMoved("problem.deadline-late", moments.moment(latest)));
     }
 
-    private void move(Round round, Instant deadline) {
+    private void move(Round round, Instant deadline, @Nullable String grounds) {
         writer.moveDeadline(round.id(), deadline);
-        trail.deadlineSet(round, deadline);
+        trail.deadlineSet(round, deadline, grounds);
         token.deadlineMoved(round.item().id(), deadline);
     }
 

@@ -103,7 +103,7 @@ public class MoveSession implements InputCommand<SessionContext, SentMove, None>
                         "place", "council.session.move.place", context.session().place()),
                 EditField.choice(
                         "mode", "council.session.move.mode", context.session().mode(), "SessionMode"),
-                EditField.of("grounds", "council.session.add.grounds", null));
+                EditField.of("grounds", "moved.ask", null));
     }
 
     @Override

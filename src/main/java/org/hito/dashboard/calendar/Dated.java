@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param path the page that it is about
  * @param over it is done: a milestone was approved, a session was held
  * @param deadline the declared due date that this entry shows, or null
+ * @param onHold whether its initiative is on hold, so that it is not overdue
  */
 public record Dated(
         Kind kind,
@@ -25,7 +26,8 @@ public record Dated(
         String title,
         String path,
         boolean over,
-        @Nullable Deadline deadline) {
+        @Nullable Deadline deadline,
+        boolean onHold) {
 
     Dated(
             Kind kind,
@@ -36,7 +38,7 @@ public record Dated(
             String title,
             String path,
             boolean over) {
-        this(kind, id, day, at, until, title, path, over, null);
+        this(kind, id, day, at, until, title, path, over, null, false);
     }
 
     /** {@link Kind} is released and gains no values, so a deadline gets the nearest one. */
@@ -56,7 +58,8 @@ public record Dated(
                 title,
                 it.path(),
                 false,
-                it);
+                it,
+                false);
     }
 
     /** The exact kind. */
@@ -72,7 +75,7 @@ public record Dated(
     public boolean overdue(LocalDate today) {
         return deadline != null
                 ? deadline.overdue()
-                : !over && day.isBefore(today) && kind != Kind.SESSION && kind != Kind.ENCOUNTER;
+                : !over && !onHold && day.isBefore(today) && kind != Kind.SESSION && kind != Kind.ENCOUNTER;
     }
 
     /** What it is, in the order in which a day tells it. */

@@ -23,13 +23,13 @@ class MilestoneDays {
     private static final String DAYS =
             """
             SELECT m.* FROM %1$s CROSS JOIN LATERAL (
-              (SELECT i.id AS initiative, i.name, m.phase, m.planned, NULL::timestamptz AS decided
+              (SELECT i.id AS initiative, i.name, m.phase, m.planned, NULL::timestamptz AS decided, i.status = 'ON_HOLD' AS on_hold
                FROM initiative_milestone_view m JOIN initiative_view i ON i.id = m.initiative
                WHERE m.status NOT IN ('APPROVED', 'APPROVED_WITH_CONDITIONS') AND m.planned BETWEEN span.first AND span.last
-                 AND NOT m.brought_in AND i.status <> 'CLOSED' AND %2$s
+                 AND NOT m.brought_in AND i.status <> 'CLOSED' AND (:approved OR i.status <> 'ON_HOLD') AND %2$s
                ORDER BY m.planned, m.initiative LIMIT :most)
               UNION ALL
-              (SELECT i.id, i.name, m.phase, m.planned, m.decided FROM initiative_milestone_view m JOIN initiative_view i ON i.id = m.initiative
+              (SELECT i.id, i.name, m.phase, m.planned, m.decided, false FROM initiative_milestone_view m JOIN initiative_view i ON i.id = m.initiative
                WHERE :approved AND m.status IN ('APPROVED', 'APPROVED_WITH_CONDITIONS') AND m.decided >= span.begins AND m.decided < span.ends
                  AND NOT m.brought_in AND %2$s
                ORDER BY m.decided, m.initiative LIMIT :most)) m
@@ -37,7 +37,8 @@ class MilestoneDays {
                     .formatted(DaysAsked.SPANS, InitiativeAccess.SEES_ANY + " AND " + InitiativeAccess.SEEN);
 
     /** @param decided null while it is not approved */
-    record Day(UUID initiative, String name, Phase phase, LocalDate planned, @Nullable Instant decided) {}
+    record Day(
+            UUID initiative, String name, Phase phase, LocalDate planned, @Nullable Instant decided, boolean onHold) {}
 
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
@@ -82,6 +83,8 @@ class MilestoneDays {
                                 LocaleContextHolder.getLocale())
                         + ": " + it.name(),
                 "/initiatives/" + it.initiative(),
-                it.decided() != null);
+                it.decided() != null,
+                null,
+                it.onHold());
     }
 }

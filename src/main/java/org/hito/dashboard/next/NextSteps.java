@@ -39,21 +39,21 @@ public class NextSteps {
      *
      * @param about what it is about, where the page does not tell; empty otherwise
      * @param who names of those who have taken it or, where nobody has, can do it
-     * @param free whether nobody has taken it
      * @param waiting how many tasks it stands for: ballots of a round are one step
      * @param since when it began to wait
      * @param path of the task if the reader may do it, of the round for ballots, or null
+     * @param task null if it is open without one
      */
     public record NextStep(
             String name,
             String about,
             List<String> who,
-            boolean free,
             int waiting,
             Instant since,
             @Nullable Instant due,
             @Nullable String path,
-            boolean mine) {}
+            boolean mine,
+            @Nullable TaskRow task) {}
 
     private final RoundList rounds;
     private final InboxTasks tasks;
@@ -110,12 +110,12 @@ public class NextSteps {
                                 : people.all(it.people()).values().stream()
                                         .map(PersonView::displayName)
                                         .toList(),
-                        false,
                         1,
                         it.left().since(),
                         it.until() == null ? null : calendar.endOf(it.until()),
                         it.people().isEmpty() ? null : LeftOpen.path(it.left()),
-                        it.people().contains(reader)))
+                        it.people().contains(reader),
+                        null))
                 .toList();
     }
 
@@ -187,12 +187,12 @@ public class NextSteps {
                 this.names.of(first),
                 about,
                 called,
-                first.assignee() == null,
                 rows.size(),
                 first.created(),
                 first.held() ? null : first.due(),
                 path,
-                isMine);
+                isMine,
+                first);
     }
 
     private static @Nullable String pathOf(TaskRow ofSeat, List<Round> rounds) {

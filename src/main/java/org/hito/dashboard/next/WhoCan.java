@@ -1,5 +1,6 @@
 package org.hito.dashboard.next;
 
+import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.council.body.HoldersOfRoles;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -36,6 +38,25 @@ public class WhoCan implements WhatFollows.Doers {
                 .map(PersonView::displayName)
                 .sorted()
                 .toList();
+    }
+
+    /** The names of those in charge of some open tasks of an initiative, by task. Unclaimed ballots are left out. */
+    public Map<String, String> namesIn(UUID initiative, Collection<String> taskIds) {
+        if (taskIds.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, Set<UUID>> who = of(tasks.openIn(initiative).stream()
+                .filter(it -> taskIds.contains(it.id()) && (it.seat() == null || it.assignee() != null))
+                .toList());
+        Map<UUID, PersonView> known =
+                people.all(who.values().stream().flatMap(Set::stream).collect(toSet()));
+        return who.entrySet().stream()
+                .filter(it -> !it.getValue().isEmpty())
+                .collect(toMap(Map.Entry::getKey, it -> it.getValue().stream()
+                        .flatMap(id -> Stream.ofNullable(known.get(id)))
+                        .map(PersonView::displayName)
+                        .sorted()
+                        .collect(joining(", "))));
     }
 
     /** By the id of the task. */

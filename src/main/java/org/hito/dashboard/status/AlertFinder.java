@@ -3,6 +3,7 @@ package org.hito.dashboard.status;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.hito.council.round.StalledVotes.StalledVote;
 import org.hito.dashboard.status.StatusFacts.Vote;
 import org.hito.finance.contribution.Contribution;
@@ -42,7 +43,7 @@ final class AlertFinder {
         if (facts.initiative().status() != InitiativeStatus.ON_HOLD) {
             facts.votes().forEach(finder::checkVote);
         }
-        facts.actions().forEach(finder::checkAction);
+        facts.actions().forEach(it -> ofAction(it, facts.url(it), today).ifPresent(finder.alerts::add));
         MovedDate.find(facts).forEach(it -> it.alert(today).ifPresent(finder.alerts::add));
         facts.indicators().forEach(finder::checkIndicator);
         facts.funding().overdue().forEach(finder::checkPledge);
@@ -129,12 +130,15 @@ final class AlertFinder {
         }
     }
 
-    private void checkAction(YearAction action) {
+    static Optional<Alert> ofAction(YearAction action, String url, LocalDate today) {
         if (action.late(today)) {
-            addIfPast(Signal.ACTION_OVERDUE, action.end(), ReadRule.YEAR, facts.url(action), action.name());
-        } else if (action.ahead()) {
-            addIfPast(Signal.ACTION_NOT_STARTED, action.start(), ReadRule.YEAR, facts.url(action), action.name());
+            return Optional.of(
+                    Alert.overdue(Signal.ACTION_OVERDUE, action.end(), today, ReadRule.YEAR, url, action.name()));
         }
+        return action.ahead() && action.start().isBefore(today)
+                ? Optional.of(Alert.overdue(
+                        Signal.ACTION_NOT_STARTED, action.start(), today, ReadRule.YEAR, url, action.name()))
+                : Optional.empty();
     }
 
     private void checkIndicator(ReadIndicator read) {

@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.hito.initiative.DateMove;
+import org.hito.operation.plan.YearAction;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSourceResolvable;
 
 /**
- * A record whose due date differs from its first one.
+ * A record with the moves of its due date.
  *
  * @param name an argument for {@link StatusTexts}
  * @param moves oldest first
@@ -34,7 +35,7 @@ record MovedDate(Kind kind, Object name, LocalDate due, boolean done, List<DateM
     static List<MovedDate> find(StatusFacts facts) {
         return Stream.of(milestones(facts), actions(facts), pledges(facts))
                 .flatMap(it -> it)
-                .filter(it -> !it.moves.isEmpty() && !it.first().equals(it.due))
+                .filter(it -> !it.moves.isEmpty())
                 .toList();
     }
 
@@ -52,15 +53,11 @@ record MovedDate(Kind kind, Object name, LocalDate due, boolean done, List<DateM
     }
 
     private static Stream<MovedDate> actions(StatusFacts facts) {
-        return facts.actions().stream()
-                .map(it -> new MovedDate(
-                        Kind.ACTION,
-                        it.name(),
-                        it.end(),
-                        it.done(),
-                        facts.moves().of(it.id()),
-                        ReadRule.YEAR,
-                        facts.url(it)));
+        return facts.actions().stream().map(it -> of(it, facts.moves().of(it.id()), facts.url(it)));
+    }
+
+    static MovedDate of(YearAction action, List<DateMove> moves, String url) {
+        return new MovedDate(Kind.ACTION, action.name(), action.end(), action.done(), moves, ReadRule.YEAR, url);
     }
 
     private static Stream<MovedDate> pledges(StatusFacts facts) {

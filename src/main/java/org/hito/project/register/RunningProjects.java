@@ -19,16 +19,26 @@ public class RunningProjects {
 
     /** Oldest first. */
     public List<RunningProject> of(Collection<UUID> initiatives) {
+        return load("initiative", initiatives);
+    }
+
+    /** Those of these projects that are running. */
+    public List<RunningProject> withIds(Collection<UUID> ids) {
+        return load("id", ids);
+    }
+
+    private List<RunningProject> load(String column, Collection<UUID> values) {
         return jdbc.sql(
                         """
                         SELECT p.id, p.initiative, p.name, p.status = 'HELD' AS held,
                           (SELECT count(*) > 0 FROM project_stop s WHERE s.project = p.id) AS stopped,
                           (SELECT min(d.due_on) FROM project_deliverable d
                            WHERE d.project = p.id AND d.status = 'IN_PROGRESS' AND p.gate = 'G3') AS deliverable_due
-                        FROM project p WHERE p.initiative = ANY (?) AND p.status IN ('ACTIVE', 'HELD')
+                        FROM project p WHERE p.%s = ANY (?) AND p.status IN ('ACTIVE', 'HELD')
                         ORDER BY p.proposed_at, p.id
-                        """)
-                .param(initiatives.toArray(UUID[]::new))
+                        """
+                                .formatted(column))
+                .param(values.toArray(UUID[]::new))
                 .query(Rows.of(RunningProject.class))
                 .list();
     }

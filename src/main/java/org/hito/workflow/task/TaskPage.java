@@ -12,6 +12,7 @@ import org.hito.workflow.engine.Models;
 import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.MyTasks.TaskView;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
@@ -23,7 +24,7 @@ public class TaskPage {
     /**
      * A task before its reader.
      *
-     * @param holder name of who has taken it, or null
+     * @param holder who has taken it or, until then, everybody who is in charge of it; null if there is nobody
      * @param next what people do after it, and what ends where an answer closes it
      * @param elsewhere page of another module on which the task is better done, or null
      * @param guest whether the reader holds a step that the chamber has assigned, without being in the initiative's team
@@ -77,6 +78,7 @@ public class TaskPage {
     private final TaskContext context;
     private final Team team;
     private final UnavailableTasks unavailable;
+    private final ObjectProvider<WhatFollows.Doers> doers;
 
     TaskPage(
             MyTasks myTasks,
@@ -87,7 +89,8 @@ public class TaskPage {
             CurrentActor currentActor,
             TaskContext context,
             Team team,
-            UnavailableTasks unavailable) {
+            UnavailableTasks unavailable,
+            ObjectProvider<WhatFollows.Doers> doers) {
         this.myTasks = myTasks;
         this.models = models;
         this.processes = processes;
@@ -97,6 +100,7 @@ public class TaskPage {
         this.context = context;
         this.team = team;
         this.unavailable = unavailable;
+        this.doers = doers;
     }
 
     @Transactional(readOnly = true)
@@ -143,6 +147,11 @@ public class TaskPage {
     }
 
     private @Nullable String holder(TaskRow row) {
+        if (row.assignee() == null && row.state() == TaskRow.State.OPEN) {
+            List<String> names =
+                    doers.stream().flatMap(it -> it.named(row).stream()).toList();
+            return names.isEmpty() ? null : String.join(", ", names);
+        }
         PersonView holder = row.assignee() == null
                 ? null
                 : people.all(List.of(row.assignee())).get(row.assignee());

@@ -109,7 +109,8 @@ class MilestoneDatesTest {
         for (int days : List.of(1, 7, 400)) {
             String page = simulated(stage, String.valueOf(days));
             assertThat(figure(page, "added")).isEqualTo(days);
-            assertThat(figure(page, "total")).isEqualTo(figure(page, "existing") + days);
+            int forecast = page.contains("delay-forecast") ? figure(page, "forecast") : 0;
+            assertThat(figure(page, "total")).isEqualTo(figure(page, "existing") + forecast + days);
         }
         for (String wrong : List.of("", "-3", "1,5", "99999999999")) {
             assertThat(simulated(stage, wrong)).contains("plan-days-error").doesNotContain("delay-added");

@@ -2,7 +2,11 @@ package org.hito.workflow.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.camunda.bpm.engine.RepositoryService;
 import org.hito.testing.HitoTest;
 import org.junit.jupiter.api.Test;
@@ -53,6 +57,28 @@ class CamundaDecisionsTest {
             })
     void a_table_that_asks_for_the_day_is_asked_each_time(String words, boolean timeless) {
         assertThat(CamundaDecisions.isTimeless(words)).isEqualTo(timeless);
+    }
+
+    @Test
+    void aReleasedCopyKeepsItsThresholdsAndItsCatchAllRowHidesNoNewSignal() throws IOException {
+        String shipped = "bpmn/operation/initiative-status.dmn";
+        String deployment = repository
+                .createDeployment()
+                .addString(shipped, Files.readString(Path.of("src/test/resources/released/279c79ee/region", shipped)))
+                .deploy()
+                .getId();
+        try {
+            Decisions.Table table = decisions.latestWithDefaults("initiative-status", shipped, "signal");
+
+            assertThat(Stream.of("ACTION_OVERDUE", "ACTION_NOT_STARTED", "VOTE_LAPSED")
+                            .map(it -> table.evaluate(Map.of("signal", it, "extent", 1))
+                                    .rows()
+                                    .get(0)
+                                    .text("level")))
+                    .containsExactly("OFF_TRACK", "ON_TRACK", "AT_RISK");
+        } finally {
+            repository.deleteDeployment(deployment);
+        }
     }
 
     private String size(int people) {

@@ -108,7 +108,7 @@ class PlanPages {
 
     private Optional<DelaySplit> split(Initiative initiative, MilestonePlan.Move move) {
         LocalDate earliest = move.phase() == initiative.phase() ? from(initiative, move.from()) : calendar.today();
-        return DelaySplit.of(move.from(), earliest, move.to(), days);
+        return DelaySplit.of(move.from(), calendar.today(), earliest, move.to(), days);
     }
 
     /** The planned day, or the one that is expected today where that is later; never one that has passed. */

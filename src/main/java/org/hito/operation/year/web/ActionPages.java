@@ -8,6 +8,8 @@ import org.hito.command.Commands;
 import org.hito.command.NotACommand;
 import org.hito.command.Target;
 import org.hito.form.FormInvalid;
+import org.hito.initiative.DateMove;
+import org.hito.initiative.DateMoves;
 import org.hito.initiative.DelaySplit;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.operation.plan.YearAction;
@@ -54,6 +56,7 @@ class ActionPages {
     private final Commands commands;
     private final CommunityCalendar calendar;
     private final WorkingDays days;
+    private final DateMoves dateMoves;
 
     ActionPages(
             TellAction tell,
@@ -65,7 +68,8 @@ class ActionPages {
             ActionAccess access,
             Commands commands,
             CommunityCalendar calendar,
-            WorkingDays days) {
+            WorkingDays days,
+            DateMoves dateMoves) {
         this.tell = tell;
         this.start = start;
         this.waiting = waiting;
@@ -76,6 +80,7 @@ class ActionPages {
         this.commands = commands;
         this.calendar = calendar;
         this.days = days;
+        this.dateMoves = dateMoves;
     }
 
     /** The action that the path names. */
@@ -104,6 +109,7 @@ class ActionPages {
             model.addAttribute("initiative", frames.of(place.initiative));
             model.addAttribute("year", year);
             model.addAttribute("action", subject.action());
+            model.addAttribute("earlierMoves", moves(subject));
             return PAGE;
         }
         return show(subject, new SentProgress(subject.action().progress(), null, null, true, null, null), model);
@@ -160,7 +166,7 @@ class ActionPages {
             model.addAttribute("moves", moves);
             moves.stream()
                     .findFirst()
-                    .flatMap(it -> DelaySplit.of(it.from(), calendar.today(), it.to(), days))
+                    .flatMap(it -> DelaySplit.of(it.from(), calendar.today(), calendar.today(), it.to(), days))
                     .ifPresent(it -> model.addAttribute("split", it));
         } catch (FormInvalid invalid) {
             model.addAttribute("errors", invalid.errors());
@@ -175,6 +181,7 @@ class ActionPages {
         model.addAttribute("initiative", frames.of(year.initiative()));
         model.addAttribute("year", year.number());
         model.addAttribute("action", action);
+        model.addAttribute("earlierMoves", moves(subject));
         model.addAttribute("missing", start.missing(year, action).orElse(null));
         model.addAttribute("awaited", action.ahead() ? waiting.awaited(year, action.id()) : List.of());
         model.addAttribute("from", points.of(action.id()));
@@ -184,5 +191,9 @@ class ActionPages {
             model.addAttribute("errors", List.<InvalidData.Error>of());
         }
         return PAGE;
+    }
+
+    private List<DateMove> moves(PlannedAction subject) {
+        return dateMoves.in(subject.year().initiative()).of(subject.action().id());
     }
 }

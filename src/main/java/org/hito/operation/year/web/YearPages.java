@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.hito.command.Commands;
 import org.hito.council.condition.ConditionList;
 import org.hito.council.condition.FollowedCondition;
+import org.hito.initiative.DateMoves;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.initiative.Initiatives;
 import org.hito.operation.plan.YearActions;
@@ -47,6 +48,7 @@ class YearPages {
     private final Initiatives initiatives;
     private final Commands commands;
     private final ImportedPlans importedPlans;
+    private final DateMoves dateMoves;
 
     YearPages(
             VisibleYears years,
@@ -57,7 +59,8 @@ class YearPages {
             YearActions actions,
             Initiatives initiatives,
             Commands commands,
-            ImportedPlans importedPlans) {
+            ImportedPlans importedPlans,
+            DateMoves dateMoves) {
         this.years = years;
         this.read = read;
         this.indicators = indicators;
@@ -67,6 +70,7 @@ class YearPages {
         this.initiatives = initiatives;
         this.commands = commands;
         this.importedPlans = importedPlans;
+        this.dateMoves = dateMoves;
     }
 
     @GetMapping("/initiatives/{id}/years")
@@ -100,6 +104,8 @@ class YearPages {
                 measured.stream()
                         .filter(it -> it.reading() == Reading.ON_COURSE)
                         .count());
+        model.addAttribute("rated", year.status() == YearStatus.APPROVED || year.status() == YearStatus.REPORTED);
+        model.addAttribute("dateMoves", dateMoves.in(initiative));
         model.addAttribute("working", year.status() == YearStatus.APPROVED);
         model.addAttribute(
                 "tells",
