@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.audit.History;
 import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
@@ -15,16 +17,15 @@ import org.hito.identity.PersonView;
 import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeList;
-import org.hito.platform.CommunityCalendar;
+import org.hito.initiative.Team;
 import org.hito.platform.PageOf;
 import org.hito.project.register.ProjectAccess;
 import org.hito.project.register.Projects;
 import org.hito.project.register.WorkingGroup;
-import org.hito.workflow.deadline.Deadline;
-import org.hito.workflow.deadline.Deadlines;
+import org.hito.workflow.inbox.PendingItem;
+import org.hito.workflow.inbox.PendingWork;
 import org.hito.workflow.task.Awaited;
 import org.hito.workflow.task.AwaitedAct;
-import org.hito.workflow.task.MyTasks;
 import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -38,7 +39,7 @@ public class StartPage {
     public static final int RATED_INITIATIVES = 20;
 
     private static final int TASKS = 5;
-    private static final int DAYS_AHEAD = 30;
+    private static final Set<String> BALLOTS = Set.of("vote-on-milestone", "choose-among");
     private static final int LINES = 8;
     private static final int ENTRIES = 8;
     private static final int DECIDED = 3;
@@ -69,24 +70,30 @@ public class StartPage {
     /**
      * The parts of the page; a null part is not for the reader.
      *
+     * @param pending without ballots, which are listed with the votes
      * @param awaited what waits and is no task
-     * @param mine initiatives to whose team the reader belongs, the latest first
+     * @param mine initiatives to whose team the reader belongs
      * @param decided what councils decided about these initiatives in the last days
-     * @param before what is or was before the reader's bodies, for those who belong to no team
+     * @param initiatives all that the reader sees, unless there are {@code moreInitiatives}
      */
     public record Desk(
             PersonView person,
-            PageOf<MyTasks.TaskView> tasks,
+            List<PendingItem> pending,
             List<Notices.Notice> notices,
             List<AwaitedAct> awaited,
-            List<Deadline> deadlines,
             List<InitiativeList.Row> mine,
             List<Round> decided,
-            List<InitiativeList.Row> before,
+            List<InitiativeList.Row> initiatives,
+            boolean moreInitiatives,
             @Nullable List<Vote> votes,
             PageOf<Group> groups,
             @Nullable AuditDesk audit,
             @Nullable AdminDesk admin) {
+
+        /** Whether only votes or reminders wait, so that an empty list of tasks would just be in their way. */
+        public boolean hasOtherWorkOnly() {
+            return pending.isEmpty() && (asked() || !awaited.isEmpty());
+        }
 
         /** A vote of the reader is missing now, which stands before everything else. */
         public boolean asked() {
@@ -95,7 +102,7 @@ public class StartPage {
     }
 
     private final People people;
-    private final MyTasks tasks;
+    private final PendingWork work;
     private final Notices notices;
     private final Awaited awaited;
     private final InitiativeList initiatives;
@@ -107,12 +114,11 @@ public class StartPage {
     private final InitiativeHistory sentences;
     private final JdbcClient jdbc;
     private final Clock clock;
-    private final Deadlines deadlines;
-    private final CommunityCalendar calendar;
+    private final Team team;
 
     StartPage(
             People people,
-            MyTasks tasks,
+            PendingWork work,
             Notices notices,
             Awaited awaited,
             InitiativeList initiatives,
@@ -124,10 +130,9 @@ public class StartPage {
             InitiativeHistory sentences,
             JdbcClient jdbc,
             Clock clock,
-            Deadlines deadlines,
-            CommunityCalendar calendar) {
+            Team team) {
         this.people = people;
-        this.tasks = tasks;
+        this.work = work;
         this.notices = notices;
         this.awaited = awaited;
         this.initiatives = initiatives;
@@ -139,31 +144,44 @@ public class StartPage {
         this.sentences = sentences;
         this.jdbc = jdbc;
         this.clock = clock;
-        this.deadlines = deadlines;
-        this.calendar = calendar;
+        this.team = team;
     }
 
     public Desk desk() {
         PersonView person = people.current();
         boolean audits = person.has(Role.AUDITOR);
         List<Vote> votes = votes(person);
-        List<InitiativeList.Row> mine = initiatives.latestOfMine(RATED_INITIATIVES);
+        List<InitiativeList.Row> seen = initiatives.first(RATED_INITIATIVES + 1);
+        boolean more = seen.size() > RATED_INITIATIVES;
+        List<InitiativeList.Row> mine = more ? initiatives.latestOfMine(RATED_INITIATIVES) : own(seen, person);
         return new Desk(
                 person,
-                tasks.page(null, MyTasks.Scope.BOTH, null, TASKS),
+                work.mostUrgent(LINES, task -> votes != null && BALLOTS.contains(task.definition())),
                 notices.mine(TASKS),
                 awaited.mine(),
-                deadlines.pending(
-                        new Deadlines.Filter(null, null, calendar.today().plusDays(DAYS_AHEAD)), null, LINES),
                 mine,
                 mine.isEmpty()
                         ? List.of()
                         : rounds.decidedInMine(clock.instant().minus(NEWS), DECIDED),
-                votes != null && mine.isEmpty() ? initiatives.first(RATED_INITIATIVES) : List.of(),
+                Stream.concat(mine.stream(), seen.stream())
+                        .distinct()
+                        .limit(RATED_INITIATIVES)
+                        .toList(),
+                more,
                 votes,
                 groups(),
                 audits ? audit() : null,
                 person.has(Role.ADMINISTRATOR) || audits ? new AdminDesk(trailOpen()) : null);
+    }
+
+    private List<InitiativeList.Row> own(List<InitiativeList.Row> rows, PersonView person) {
+        Set<UUID> own = team
+                .membershipsOf(
+                        person.id(), rows.stream().map(InitiativeList.Row::id).toList())
+                .stream()
+                .map(Team.Member::initiative)
+                .collect(Collectors.toSet());
+        return rows.stream().filter(it -> own.contains(it.id())).toList();
     }
 
     private @Nullable List<Vote> votes(PersonView person) {

@@ -21,6 +21,7 @@ import org.hito.audit.record.PublishedEvents;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +79,9 @@ class DocumentRecords implements RecordDeclaration {
         return List.of(
                 RecordType.of("file", "document")
                         .readableBy(READERS)
+                        .searchable(Searchable.of("file", "document it", "it.name", "/documents/{it.id}/details")
+                                .dated("it.uploaded_at AT TIME ZONE :zone")
+                                .onlyIf(Annulments.notAnnulled(DocumentWithdrawal.TYPE, "it.id")))
                         .events("document.uploaded")
                         .address("/documents/{id}")
                         .titledBy("name")

@@ -242,7 +242,7 @@ public class InitiativeList {
 
     /** The first by name of which the acting person sees more than that. */
     public List<Row> first(int rows) {
-        return rows(" AND seen.whole", query -> query, rows);
+        return rows(" AND seen.whole AND " + InitiativeAccess.SEES_ANY, query -> query, rows);
     }
 
     /** Ids of all initiatives of which the acting person sees more than the name. */

@@ -14,6 +14,7 @@ import org.hito.audit.Comparison.Rows;
 import org.hito.audit.record.LiveTable;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.hito.audit.record.TrailedRows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
@@ -45,6 +46,12 @@ class TeamRecords implements RecordDeclaration {
                                 .person("person", "it.person")
                                 .code("role", "it.role", "Role", TeamRole.values())
                                 .time("since", "it.since"))
+                .searchable(Searchable.of(
+                                "team-member",
+                                "person_view it JOIN initiative_member m ON m.person = it.id AND m.role <> 'SERVICE_ACCOUNT'",
+                                "it.display_name",
+                                "/initiatives/{m.initiative}/direction")
+                        .inInitiative("m.initiative"))
                 .readableBy(READERS)
                 .events(
                         "initiative.stand-in-named",

@@ -134,9 +134,13 @@ class NavigationIT {
     }
 
     @Test
-    void theHomePageShowsPendingWorkBeforeInitiatives() {
+    void theHomePageShowsTheSummaryThenPendingWorkThenAlerts() {
         assertThat(html("director", "/"))
-                .containsSubsequence("id=\"tasks-title\"", "id=\"attention-title\"", "data-level=\"OFF_TRACK\"");
+                .containsSubsequence(
+                        "id=\"summary-title\"",
+                        "id=\"tasks-title\"",
+                        "id=\"attention-title\"",
+                        "data-level=\"AT_RISK\"");
     }
 
     @Test

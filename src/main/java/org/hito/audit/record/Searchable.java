@@ -21,7 +21,8 @@ public record Searchable(
         String note,
         String day,
         @Nullable String newest,
-        @Nullable Function<SearchScope, String> visibility)
+        @Nullable Function<SearchScope, String> visibility,
+        String filter)
         implements Aspect {
 
     /** The text to match for the organisation {@code o}: its name and its tax id. */
@@ -35,7 +36,7 @@ public record Searchable(
      */
     public static Searchable of(String type, String from, String title, String url) {
         return new Searchable(
-                type, from, List.of(title), title, link(url), "it.initiative", "NULL", "NULL", null, null);
+                type, from, List.of(title), title, link(url), "it.initiative", "NULL", "NULL", null, null, "true");
     }
 
     /** The SQL for a path with columns in braces. */
@@ -45,12 +46,13 @@ public record Searchable(
 
     /** Matches these instead of the title. One of them must contain all words. Each needs an index on {@code searchable_text(text)}. */
     public Searchable matching(String... alternatives) {
-        return new Searchable(type, from, List.of(alternatives), title, url, initiative, note, day, newest, visibility);
+        return new Searchable(
+                type, from, List.of(alternatives), title, url, initiative, note, day, newest, visibility, filter);
     }
 
     /** The initiative, if it is not {@code it.initiative}. */
     public Searchable inInitiative(String column) {
-        return new Searchable(type, from, texts, title, url, column, note, day, newest, visibility);
+        return new Searchable(type, from, texts, title, url, column, note, day, newest, visibility, filter);
     }
 
     public Searchable withoutInitiative() {
@@ -59,22 +61,27 @@ public record Searchable(
 
     /** A detail that is shown below the title. */
     public Searchable noting(String text) {
-        return new Searchable(type, from, texts, title, url, initiative, text, day, newest, visibility);
+        return new Searchable(type, from, texts, title, url, initiative, text, day, newest, visibility, filter);
     }
 
     /** A date that is shown below the title. */
     public Searchable dated(String date) {
-        return new Searchable(type, from, texts, title, url, initiative, note, date, newest, visibility);
+        return new Searchable(type, from, texts, title, url, initiative, note, date, newest, visibility, filter);
     }
 
     /** Prefers the latest records, by an indexed timestamp, and shows its date. Use it where many records have the same title. */
     public Searchable newestFirst(String timestamp) {
         String date = timestamp + " AT TIME ZONE :zone";
-        return new Searchable(type, from, texts, title, url, initiative, note, date, timestamp, visibility);
+        return new Searchable(type, from, texts, title, url, initiative, note, date, timestamp, visibility, filter);
     }
 
     /** Replaces the read rule with a condition, for a page whose access depends on the single record. */
     public Searchable visibleIf(Function<SearchScope, String> condition) {
-        return new Searchable(type, from, texts, title, url, initiative, note, day, newest, condition);
+        return new Searchable(type, from, texts, title, url, initiative, note, day, newest, condition, filter);
+    }
+
+    /** A further condition that also applies to auditors. It may use the date {@code :today} and the boolean {@code :auditor}. */
+    public Searchable onlyIf(String condition) {
+        return new Searchable(type, from, texts, title, url, initiative, note, day, newest, visibility, condition);
     }
 }

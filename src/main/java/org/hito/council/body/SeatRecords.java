@@ -53,6 +53,8 @@ class SeatRecords implements RecordDeclaration {
                 .searchable(Searchable.of("body", "council_body it", "it.name", "/bodies/{it.id}")
                         .withoutInitiative()
                         .visibleIf(scope -> "true"))
+                .searchable(members("council_tenure", "holder"))
+                .searchable(members("council_substitute", "person"))
                 .parts("council_chair", "council_rule", "council_seat", "council_substitute", "council_tenure")
                 .readableBy(READERS)
                 .events(
@@ -79,6 +81,17 @@ class SeatRecords implements RecordDeclaration {
                 .shownOn(PageContent.known("/bodies/{id}/members", "SELECT '/bodies/' || :id", "seat"))
                 .shownOn(this::seatsOfPerson)
                 .comparedBy(this::comparisons));
+    }
+
+    /** Finds the people whom the page of a council lists today. */
+    private static Searchable members(String table, String person) {
+        String from = "person_view it JOIN %s t ON t.%s = it.id JOIN council_seat s ON s.id = t.seat"
+                .formatted(table, person);
+        return Searchable.of("council-member", from, "it.display_name", "/bodies/{s.body}#seats-title")
+                .noting("s.institution || ' · ' || (SELECT name FROM council_body WHERE id = s.body)")
+                .withoutInitiative()
+                .onlyIf("t.since <= :today AND (t.until IS NULL OR t.until >= :today)")
+                .visibleIf(scope -> "true");
     }
 
     /** The seats that the table or the audit log gives to the person. */

@@ -117,6 +117,9 @@ public class RoundList {
      */
     public List<Round> find(String text, int limit) {
         Candidates items = byWords.called(text);
+        if (items.few().filter(List::isEmpty).isPresent()) {
+            return List.of();
+        }
         List<UUID> found = scope.bind(items.bind(jdbc.sql("SELECT r.id FROM council_round r WHERE " + ReaderScope.ANY
                         + " AND "
                         + items.among() + " AND " + FOUND.formatted(items.mayFit(), ReaderScope.over("r.id", ""))

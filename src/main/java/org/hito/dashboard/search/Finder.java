@@ -1,9 +1,11 @@
 package org.hito.dashboard.search;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -25,7 +27,10 @@ public class Finder {
 
     public record FoundActor(UUID id, String name, Initiative initiative) {}
 
-    public record Found(List<InitiativeList.Row> initiatives, List<FoundActor> actors, List<Round> decisions) {}
+    public record Found(List<InitiativeList.Row> initiatives, List<FoundActor> actors, List<Round> decisions) {
+
+        static final Found NOTHING = new Found(List.of(), List.of(), List.of());
+    }
 
     private final InitiativeList list;
     private final Initiatives initiatives;
@@ -41,9 +46,10 @@ public class Finder {
 
     public Found find(String text, int limit) {
         if (SearchWords.patterns(text).length == 0) {
-            return new Found(List.of(), List.of(), List.of());
+            return Found.NOTHING;
         }
-        List<ActorSearch.Found> found = actors.find(text, limit);
+        List<ActorSearch.Found> found =
+                inAnyForm(actors::find, ActorSearch.Found::name, ActorSearch.Found::id, text, limit);
         Map<UUID, Initiative> of =
                 initiatives
                         .all(found.stream()
@@ -53,12 +59,38 @@ public class Finder {
                         .stream()
                         .collect(Collectors.toMap(Initiative::id, Function.identity()));
         return new Found(
-                initiatives(text, limit),
+                inAnyForm(this::initiatives, InitiativeList.Row::name, InitiativeList.Row::id, text, limit),
                 found.stream()
                         .flatMap(it -> Stream.ofNullable(of.get(it.initiative()))
                                 .map(initiative -> new FoundActor(it.id(), it.name(), initiative)))
                         .toList(),
-                items.find(text, limit));
+                inAnyForm(items::find, it -> it.item().title(), Round::id, text, limit));
+    }
+
+    /**
+     * Finds singulars and plurals by their stems. A stem also occurs in unrelated words, so a result is kept only if its name matches or
+     * the search for the exact text finds it too.
+     */
+    private static <T> List<T> inAnyForm(
+            BiFunction<String, Integer, List<T>> search,
+            Function<T, String> name,
+            Function<T, UUID> id,
+            String text,
+            int limit) {
+        SearchTerms terms = SearchTerms.of(text);
+        if (terms.words().stream().noneMatch(SearchWord::hasOtherForms)) {
+            return search.apply(text, limit);
+        }
+        List<T> byStem = search.apply(terms.stems(), limit);
+        List<T> byName =
+                byStem.stream().filter(it -> terms.matches(name.apply(it))).toList();
+        if (byName.size() == byStem.size() && byStem.size() < limit) {
+            return byName;
+        }
+        Map<UUID, T> merged = new LinkedHashMap<>();
+        Stream.concat(search.apply(text, limit).stream(), byName.stream())
+                .forEach(it -> merged.putIfAbsent(id.apply(it), it));
+        return merged.values().stream().limit(limit).toList();
     }
 
     /** Those whose name begins with the text first: where thousands hold a word, the wanted one would be far behind. */

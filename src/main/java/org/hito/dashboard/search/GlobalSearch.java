@@ -4,6 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -12,6 +14,7 @@ import org.hito.council.round.Round;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeList;
 import org.hito.platform.CommunityCalendar;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Searches everything that the current user may read, and groups the results by type. */
@@ -19,22 +22,57 @@ import org.springframework.stereotype.Component;
 public class GlobalSearch {
 
     /** These groups come first. The others follow by name. */
-    private static final List<String> LEADING =
-            List.of("initiative", "project", "organisation", "action", "indicator", "event", "service", "decision");
+    private static final List<String> LEADING = List.of(
+            PageSearch.TYPE,
+            "initiative",
+            "project",
+            "organisation",
+            "contact",
+            "team-member",
+            "council-member",
+            TaskSearch.TYPE,
+            "action",
+            "indicator",
+            "event",
+            "service",
+            "decision");
 
-    public record Group(String type, List<SearchHit> hits) {}
+    private static final Set<String> FINDER_TYPES = Set.of("initiative", "actor", "decision");
 
-    /** @param found the initiatives, actors and decisions, which are in the groups too */
-    public record Results(Finder.Found found, List<Group> groups) {}
+    /** How many texts of each field are examined to correct a typo. */
+    private static final int SAMPLES = 20;
+
+    public record Group(String type, List<SearchHit> hits) {
+
+        public boolean isPages() {
+            return type.equals(PageSearch.TYPE);
+        }
+    }
+
+    /**
+     * @param found the initiatives, actors and decisions that match without a correction; they are in the groups too
+     * @param corrected the search that produced the groups, if nothing matched the typed one
+     */
+    public record Results(Finder.Found found, List<Group> groups, @Nullable String corrected) {}
 
     private final Finder finder;
     private final RecordSearch records;
+    private final TaskSearch tasks;
+    private final PageSearch pages;
     private final ItemTitles titles;
     private final CommunityCalendar calendar;
 
-    GlobalSearch(Finder finder, RecordSearch records, ItemTitles titles, CommunityCalendar calendar) {
+    GlobalSearch(
+            Finder finder,
+            RecordSearch records,
+            TaskSearch tasks,
+            PageSearch pages,
+            ItemTitles titles,
+            CommunityCalendar calendar) {
         this.finder = finder;
         this.records = records;
+        this.tasks = tasks;
+        this.pages = pages;
         this.titles = titles;
         this.calendar = calendar;
     }
@@ -44,12 +82,35 @@ public class GlobalSearch {
      * @param limit the most results in a group
      */
     public Results find(String text, String only, int limit) {
-        Finder.Found found = finder.find(text, limit);
+        Results exact = asTyped(text, only, limit);
+        if (!exact.groups().isEmpty()) {
+            return exact;
+        }
+        return correct(new Spelling(SearchTerms.of(text)), only)
+                .map(corrected -> new Results(
+                        exact.found(), asTyped(corrected, only, limit).groups(), corrected))
+                .filter(it -> !it.groups().isEmpty())
+                .orElse(exact);
+    }
+
+    /** The correction comes only from texts that the user may read, so it reveals nothing about other records. */
+    private Optional<String> correct(Spelling spelling, String only) {
+        if (!spelling.isCorrectable()) {
+            return Optional.empty();
+        }
+        return spelling.correct(Stream.of(records.similarTexts(spelling, only, SAMPLES), tasks.names(), pages.labels())
+                        .flatMap(Function.identity()))
+                .or(() -> spelling.correct(spelling.halves().stream()
+                        .flatMap(half -> hits(finder.find(half, SAMPLES)))
+                        .map(SearchHit::title)));
+    }
+
+    private Results asTyped(String text, String only, int limit) {
+        SearchTerms terms = SearchTerms.of(text);
+        Finder.Found found =
+                only.isEmpty() || FINDER_TYPES.contains(only) ? finder.find(text, limit) : Finder.Found.NOTHING;
         Map<String, List<SearchHit>> byType = Stream.of(
-                        found.initiatives().stream().map(GlobalSearch::initiative),
-                        found.actors().stream().map(GlobalSearch::actor),
-                        found.decisions().stream().map(this::decision),
-                        records.find(text, only, limit).stream())
+                        hits(found), records.find(text, only, limit).stream(), tasks.find(terms), pages.find(terms))
                 .flatMap(Function.identity())
                 .filter(it -> only.isEmpty() || it.type().equals(only))
                 .collect(Collectors.groupingBy(SearchHit::type));
@@ -59,7 +120,16 @@ public class GlobalSearch {
                         .map(it -> new Group(
                                 it.getKey(), it.getValue().stream().limit(limit).toList()))
                         .sorted(Comparator.comparingInt(GlobalSearch::position).thenComparing(Group::type))
-                        .toList());
+                        .toList(),
+                null);
+    }
+
+    private Stream<SearchHit> hits(Finder.Found found) {
+        return Stream.of(
+                        found.initiatives().stream().map(GlobalSearch::initiative),
+                        found.actors().stream().map(GlobalSearch::actor),
+                        found.decisions().stream().map(this::decision))
+                .flatMap(Function.identity());
     }
 
     private static int position(Group group) {

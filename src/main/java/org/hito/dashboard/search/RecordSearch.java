@@ -1,16 +1,22 @@
 package org.hito.dashboard.search;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
-import org.hito.audit.record.RecordType;
-import org.hito.audit.record.RecordTypes;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.hito.audit.record.Searchable;
+import org.hito.dashboard.search.SearchFields.Field;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.Exclusion;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.UserScope;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.hito.platform.SearchWords;
 import org.springframework.context.MessageSource;
@@ -24,7 +30,8 @@ class RecordSearch {
 
     private static final Rows<SearchHit> ROW = Rows.of(SearchHit.class);
 
-    private final RecordTypes types;
+    private final SearchFields fields;
+    private final ReadableFiles files;
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
     private final People people;
@@ -32,13 +39,15 @@ class RecordSearch {
     private final MessageSource texts;
 
     RecordSearch(
-            RecordTypes types,
+            SearchFields fields,
+            ReadableFiles files,
             JdbcClient jdbc,
             InitiativeAccess access,
             People people,
             CommunityCalendar calendar,
             MessageSource texts) {
-        this.types = types;
+        this.fields = fields;
+        this.files = files;
         this.jdbc = jdbc;
         this.access = access;
         this.people = people;
@@ -53,60 +62,119 @@ class RecordSearch {
      * @param limit for each declared text, so a type may have more results
      */
     List<SearchHit> find(String typed, String only, int limit) {
-        if (SearchTerms.of(typed).words().isEmpty()) {
+        SearchTerms terms = SearchTerms.of(typed);
+        if (terms.words().isEmpty()) {
             return List.of();
         }
-        UserScope scope = new UserScope(jdbc, access, people.current().has(Role.AUDITOR));
-        List<String> parts = new ArrayList<>();
-        for (RecordType<?> type : types.all()) {
-            for (Searchable search : type.all(Searchable.class)) {
-                if (only.isEmpty() || only.equals(search.type())) {
-                    String visible = scope.condition(search.visibility(), type.readRule(), search.initiative());
-                    String listed = "(%s) AND %s"
-                            .formatted(visible, Exclusion.listed("CAST(" + search.initiative() + " AS uuid)"));
-                    search.texts()
-                            .forEach(text -> parts.add(select(search, matches(search, text, typed, scope), listed)));
-                }
-            }
-        }
-        if (parts.isEmpty()) {
+        SearchTerms taxId = SearchTerms.ofTaxIdOrName(typed);
+        Function<Field, SearchTerms> termsOf =
+                it -> (it.text().contains(".tax_id") ? taxId : terms).withoutTypeName(label(it));
+        Collection<Field> containing =
+                terms.isSpecific() ? fields.containing(terms.indexPatterns().subList(0, 1)) : fields.all();
+        List<Field> chosen = ofType(only)
+                .filter(it -> containing.contains(it) || !termsOf.apply(it).equals(terms))
+                .toList();
+        return query(
+                chosen,
+                terms,
+                limit,
+                (field, scope) ->
+                        select(field, field.search().title(), matches(field, termsOf.apply(field), scope), scope));
+    }
+
+    /** The texts of readable records that match except for a typo. */
+    Stream<String> similarTexts(Spelling spelling, String only, int limit) {
+        List<Field> chosen = ofType(only)
+                .filter(fields.containing(spelling.indexPatterns())::contains)
+                .toList();
+        return query(
+                        chosen,
+                        spelling.terms(),
+                        limit,
+                        (field, scope) -> select(field, field.text(), resembles(field, spelling, scope), scope))
+                .stream()
+                .map(SearchHit::title);
+    }
+
+    private Stream<Field> ofType(String only) {
+        return fields.all().stream()
+                .filter(it -> only.isEmpty() || only.equals(it.search().type()));
+    }
+
+    private String label(Field field) {
+        return texts.getMessage("search.type." + field.search().type(), null, LocaleContextHolder.getLocale());
+    }
+
+    private List<SearchHit> query(
+            List<Field> chosen, SearchTerms terms, int limit, BiFunction<Field, UserScope, String> select) {
+        if (chosen.isEmpty()) {
             return List.of();
         }
-        return scope.applyTo(jdbc.sql(
+        boolean auditor = people.current().has(Role.AUDITOR);
+        UserScope scope = ReadOnce.read(new ScopeOf(people.current().id()), () -> new UserScope(jdbc, access, auditor));
+        String union = chosen.stream().map(it -> select.apply(it, scope)).collect(Collectors.joining(" UNION ALL "));
+        List<SearchHit> hits = scope.applyTo(jdbc.sql(
                         """
                         SELECT hit.*, NULL AS status, (SELECT name FROM initiative_view WHERE id = hit.initiative) AS initiative_name
-                        FROM (%s) hit (type, id, title, url, initiative, note, day)
-                        ORDER BY searchable_text(title) <> :key, NOT starts_with(searchable_text(title), :key), day DESC, title, id
+                        FROM (SELECT DISTINCT * FROM (%s) found (type, id, title, url, initiative, note, day)) hit
+                        ORDER BY searchable_text(title) <> :key, NOT starts_with(searchable_text(title), :key), day DESC, title, id, url
                         """
-                                .formatted(String.join(" UNION ", parts))))
-                .param("key", " " + SearchWords.plain(typed))
+                                .formatted(union)))
+                .param("key", " " + terms.text())
                 .param("zone", calendar.zone().getId())
+                .param("today", calendar.today())
+                .param("auditor", auditor)
                 .param("limit", limit)
                 .query(ROW)
                 .list();
+        return files.filter(hits, terms);
     }
 
-    private String matches(Searchable search, String text, String typed, UserScope scope) {
-        String label = texts.getMessage("search.type." + search.type(), null, LocaleContextHolder.getLocale());
-        SearchTerms terms = (text.contains(".tax_id") ? SearchTerms.ofTaxIdOrName(typed) : SearchTerms.of(typed))
-                .withoutTypeName(label);
-        String like = "searchable_text(" + text + ") LIKE ";
+    private record ScopeOf(UUID person) {}
+
+    private static String matches(Field field, SearchTerms terms, UserScope scope) {
+        String like = "searchable_text(" + field.text() + ") LIKE ";
         List<String> conditions = new ArrayList<>();
         terms.indexPatterns().forEach(it -> conditions.add(like + scope.parameter(it)));
         // Normalising a text is the main cost, so skip this check if the conditions above cover every word.
-        String words = scope.parameter(SearchWords.all(terms.text()));
+        String words = scope.parameter(SearchWords.all(terms.stems()));
         conditions.add("(cardinality(%1$s) = %2$d OR %3$sALL (%1$s))".formatted(words, conditions.size(), like));
+        List<String> forms = terms.words().stream()
+                .filter(SearchWord::hasOtherForms)
+                .map(SearchWord::regex)
+                .toList();
+        if (!forms.isEmpty()) {
+            conditions.add(matchesAll(field, forms, scope));
+        }
         return String.join(" AND ", conditions);
     }
 
-    private static String select(Searchable search, String matches, String visible) {
+    private static String resembles(Field field, Spelling spelling, UserScope scope) {
+        String patterns = scope.parameter(spelling.indexPatterns().toArray(String[]::new));
+        return "searchable_text(%s) LIKE ANY (%s) AND %s"
+                .formatted(field.text(), patterns, matchesAll(field, spelling.regexes(), scope));
+    }
+
+    /** {@code coalesce} keeps the planner from testing the expressions on its statistics. */
+    private static String matchesAll(Field field, List<String> regexes, UserScope scope) {
+        return "coalesce(searchable_text(%s) ~ ALL (%s), false)"
+                .formatted(field.text(), scope.parameter(regexes.toArray(String[]::new)));
+    }
+
+    private static String select(Field field, String title, String matches, UserScope scope) {
+        Searchable search = field.search();
+        String visible = "(%s) AND (%s) AND %s"
+                .formatted(
+                        scope.condition(search.visibility(), field.rule(), search.initiative()),
+                        search.filter(),
+                        Exclusion.listed("CAST(" + search.initiative() + " AS uuid)"));
         return """
                 (SELECT '%s', it.id, %s, %s, CAST(%s AS uuid), CAST(%s AS text), CAST(%s AS date)
                  FROM %s WHERE %s AND (%s) %s LIMIT :limit)
                 """
                 .formatted(
                         search.type(),
-                        search.title(),
+                        title,
                         search.url(),
                         search.initiative(),
                         search.note(),

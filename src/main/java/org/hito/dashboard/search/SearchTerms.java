@@ -3,12 +3,13 @@ package org.hito.dashboard.search;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.platform.SearchWords;
 import org.hito.platform.TaxId;
 
 /** The words of a search, in lower case and without accents. */
-record SearchTerms(List<String> words) {
+record SearchTerms(List<SearchWord> words) {
 
     private static final Pattern LETTER_OR_DIGIT = Pattern.compile("[\\p{L}\\p{N}]");
     private static final Pattern OUTER_PUNCTUATION = Pattern.compile("^[^\\p{L}\\p{N}]+|[^\\p{L}\\p{N}]+$");
@@ -17,27 +18,29 @@ record SearchTerms(List<String> words) {
     static SearchTerms of(String typed) {
         return new SearchTerms(Arrays.stream(SearchWords.plain(typed).split("[\\s\\p{Z}]+"))
                 .filter(LETTER_OR_DIGIT.asPredicate())
-                .map(word -> OUTER_PUNCTUATION.matcher(word).replaceAll(""))
+                .map(word -> new SearchWord(OUTER_PUNCTUATION.matcher(word).replaceAll("")))
                 .toList());
     }
 
     /** The same, but a tax id in any spelling becomes the digits that are stored. */
     static SearchTerms ofTaxIdOrName(String typed) {
         return TaxId.read(typed)
-                .map(it -> new SearchTerms(List.of(it.taxId().digits())))
+                .map(it -> new SearchTerms(List.of(new SearchWord(it.taxId().digits()))))
                 .orElseGet(() -> of(typed));
     }
 
     /** Drops a first word that names the type, so that "sesión promotor" finds sessions of the promoter council. */
     SearchTerms withoutTypeName(String pluralLabel) {
         String label = SearchWords.plain(pluralLabel).split(" ", 2)[0];
-        boolean named = !words.isEmpty() && Stream.of("", "s", "es").anyMatch(it -> label.equals(words.get(0) + it));
+        boolean named = !words.isEmpty()
+                && Stream.of("", "s", "es")
+                        .anyMatch(it -> label.equals(words.get(0).text() + it));
         return named ? new SearchTerms(words.subList(1, words.size())) : this;
     }
 
     /** The {@code LIKE} patterns to look up in a trigram index. It can find one or two letters only at the start of a word. */
     List<String> indexPatterns() {
-        List<String> patterns = SearchWords.telling(text());
+        List<String> patterns = SearchWords.telling(stems());
         List<String> indexed = patterns.stream().filter(SearchWords::isIndexed).toList();
         return indexed.isEmpty()
                 ? patterns.stream().map(it -> "% " + it.substring(1)).toList()
@@ -45,6 +48,31 @@ record SearchTerms(List<String> words) {
     }
 
     String text() {
-        return String.join(" ", words);
+        return words.stream().map(SearchWord::text).collect(Collectors.joining(" "));
+    }
+
+    /** The words without the endings that differ between singular and plural. */
+    String stems() {
+        return words.stream().map(SearchWord::stem).collect(Collectors.joining(" "));
+    }
+
+    /** Whether a word has at least three letters or digits. Shorter words occur almost everywhere. */
+    boolean isSpecific() {
+        return SearchWords.isIndexed(text());
+    }
+
+    boolean matches(String text) {
+        return missingIn(text).isEmpty();
+    }
+
+    /** Whether the text contains at least one of the specific words. */
+    boolean overlaps(String text) {
+        String plain = SearchWords.whole(text);
+        return words.stream().anyMatch(it -> SearchWords.isIndexed(it.text()) && it.isIn(plain));
+    }
+
+    List<SearchWord> missingIn(String text) {
+        String plain = SearchWords.whole(text);
+        return words.stream().filter(it -> !it.isIn(plain)).toList();
     }
 }

@@ -1,37 +1,44 @@
 package org.hito.dashboard.web;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.UUID;
+import org.hito.dashboard.Achievements;
 import org.hito.dashboard.StartPage;
 import org.hito.identity.ForgottenPassword;
 import org.hito.identity.Role;
 import org.hito.identity.community.FirstSteps;
 import org.hito.initiative.InitiativeList;
-import org.hito.workflow.task.MyTasks.TaskView;
 import org.hito.workflow.task.Notices;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 
-/** The start page: what waits for me, what is late, what is going on. */
+/** The home page: a summary of the initiatives, then pending work and what needs attention. */
 @Controller
 class HomePage {
 
-    private static final Set<String> BALLOTS = Set.of("vote-on-milestone", "choose-among");
     private static final String DELAY = "initiative.delayed";
 
     private final StartPage start;
     private final InitiativeRows rows;
     private final FirstSteps steps;
     private final ForgottenPassword help;
+    private final Achievements achievements;
+    private final RecentResults results;
 
-    HomePage(StartPage start, InitiativeRows rows, FirstSteps steps, ForgottenPassword help) {
+    HomePage(
+            StartPage start,
+            InitiativeRows rows,
+            FirstSteps steps,
+            ForgottenPassword help,
+            Achievements achievements,
+            RecentResults results) {
         this.start = start;
         this.rows = rows;
         this.steps = steps;
         this.help = help;
+        this.achievements = achievements;
+        this.results = results;
     }
 
     @GetMapping("/")
@@ -41,18 +48,14 @@ class HomePage {
         model.addAttribute("directs", desk.person().has(Role.DIRECTOR));
         model.addAttribute("administers", desk.person().has(Role.ADMINISTRATOR));
         model.addAttribute("steps", desk.person().has(Role.ADMINISTRATOR) ? steps.standing() : List.of());
-        List<InitiativeList.Row> candidates = desk.mine().isEmpty() ? desk.before() : desk.mine();
-        List<InitiativeRows.Line> shown = rows.worstFirst(candidates);
-        model.addAttribute("moreInitiatives", candidates.size() > shown.size());
-        Map<Boolean, List<InitiativeRows.Line>> byAttention = shown.stream()
-                .collect(Collectors.partitioningBy(line -> line.level().needsAttention()));
-        model.addAttribute("attention", byAttention.get(true));
-        model.addAttribute("withoutAlerts", byAttention.get(false));
+        HomeSummary summary = summary(desk.initiatives());
+        model.addAttribute("summary", summary);
         model.addAttribute("whomToAsk", isUnassigned(desk) ? help.whomToAsk() : null);
-        model.addAttribute("tasks", tasks(desk));
         model.addAttribute(
                 "notices",
-                desk.notices().stream().filter(it -> !saidAbove(it, shown)).toList());
+                desk.notices().stream()
+                        .filter(it -> !saidAbove(it, summary.lines()))
+                        .toList());
         if (desk.audit() != null) {
             model.addAttribute(
                     "entries",
@@ -70,18 +73,19 @@ class HomePage {
     private static boolean isUnassigned(StartPage.Desk desk) {
         return desk.admin() == null
                 && !desk.person().has(Role.DIRECTOR)
-                && desk.mine().isEmpty()
-                && desk.before().isEmpty()
+                && desk.initiatives().isEmpty()
                 && desk.votes() == null
                 && desk.groups().items().isEmpty()
-                && desk.tasks().items().isEmpty();
+                && desk.pending().isEmpty();
     }
 
-    /** Ballots are left out, because they are listed with the open votes. */
-    private List<TaskView> tasks(StartPage.Desk desk) {
-        return desk.tasks().items().stream()
-                .filter(it -> desk.votes() == null || !BALLOTS.contains(it.definition()))
+    /** The totals leave out trials, as the report does. */
+    private HomeSummary summary(List<InitiativeList.Row> initiatives) {
+        List<UUID> reported = initiatives.stream()
+                .filter(it -> it.exclusion() == null)
+                .map(InitiativeList.Row::id)
                 .toList();
+        return new HomeSummary(rows.of(initiatives), achievements.lastTwelveMonths(reported), results.of(initiatives));
     }
 
     /** The delay of an initiative is shown with its status; the notice stays in the inbox. */

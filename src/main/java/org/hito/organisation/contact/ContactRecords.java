@@ -1,9 +1,11 @@
 package org.hito.organisation.contact;
 
 import java.util.List;
+import org.hito.annulment.Annulments;
 import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
 import org.springframework.stereotype.Component;
 
 /** Declares the contact persons of organisations. */
@@ -14,6 +16,7 @@ class ContactRecords implements RecordDeclaration {
     public List<RecordType<?>> recordTypes() {
         return List.of(RecordType.of("contact", "actor_contact")
                 .notCompared("contacts", "Personal data must be erasable, so the log holds only a hash.")
+                .searchable(search())
                 .events(
                         "actor.consent-taken-back",
                         "actor.consent-withdrawn",
@@ -25,5 +28,23 @@ class ContactRecords implements RecordDeclaration {
                 .referencesOrganisation("organisation")
                 .address("/contacts/{id}")
                 .titledByNameOf("organisation", "organisation"));
+    }
+
+    /** The rule of {@link Contacts}: only the teams of the organisation's initiatives, and only while the consent lasts. */
+    private static Searchable search() {
+        return Searchable.of(
+                        "contact",
+                        "actor_contact it JOIN actor_contact_value v ON v.contact = it.id",
+                        "v.data::jsonb ->> 'name'",
+                        "/actors/{it.organisation}")
+                .matching("(v.data::jsonb ->> 'name') || ' ' || coalesce(v.data::jsonb ->> 'mail', '')")
+                .noting(
+                        "concat_ws(' · ', v.data::jsonb ->> 'position', (SELECT name FROM organisation WHERE id = it.organisation))")
+                .withoutInitiative()
+                .onlyIf("NOT :auditor AND it.withdrawn_at IS NULL AND "
+                        + Annulments.notAnnulled(CorrectableContacts.TYPE, "it.id"))
+                .visibleIf(
+                        scope -> "EXISTS (SELECT 1 FROM actor a WHERE a.organisation = it.organisation AND %s OFFSET 0)"
+                                .formatted(scope.worksIn("a.initiative")));
     }
 }

@@ -51,6 +51,9 @@ public class ActorSearch {
      */
     public List<Found> find(String text, int limit) {
         UUID[] few = few(SearchWords.telling(text));
+        if (few.length == 0) {
+            return List.of();
+        }
         if (few.length <= FEW) {
             return read(text, "id = ANY (:few)", "NOT starts_with(name_key, :begin), " + BY_NAME, GATHERED, few, limit);
         }

@@ -8,6 +8,7 @@ import org.hito.document.DocumentView;
 import org.hito.document.ReadGrant;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.ReadOnce;
 import org.hito.project.register.ProjectSheet;
 import org.hito.project.register.ProjectSheets;
 import org.hito.project.register.Projects;
@@ -58,9 +59,14 @@ class FilesOfProjects implements ReadGrant {
                         .anyMatch(it -> document.uploadedBy().equals(person) || files.names(it, document.id()));
     }
 
+    private record SheetsBefore(UUID initiative, Set<UUID> bodies) {}
+
     /** A recused member gets as far as the rule that keeps files of the initiative from them. */
     private boolean before(Set<UUID> bodies, DocumentView document) {
-        return sheets.before(document.initiative(), bodies).stream()
+        return ReadOnce.read(
+                        new SheetsBefore(document.initiative(), bodies),
+                        () -> sheets.before(document.initiative(), bodies))
+                .stream()
                 .filter(it -> content.names(it, document.id()))
                 .map(ProjectSheet::item)
                 .anyMatch(item -> item == null || rounds.papersOpen(item));

@@ -49,6 +49,11 @@ class DeliverableDeadlines implements DeadlineSource {
     }
 
     @Override
+    public boolean ownedOutsideTeams() {
+        return !groups.groupsOf(actor.person()).isEmpty();
+    }
+
+    @Override
     public StatementSpec bind(StatementSpec statement) {
         List<UUID> mine = groups.groupsOf(actor.person());
         return statement.param("inWorkingGroups", !mine.isEmpty()).param("workingGroups", mine.toArray(UUID[]::new));

@@ -41,6 +41,11 @@ public interface DeadlineSource {
     /** The condition that the row is pending work of the current user. Owners must be readers. */
     String owners();
 
+    /** Whether the current user, who is in no team, can still meet {@link #owners}. */
+    default boolean ownedOutsideTeams() {
+        return false;
+    }
+
     /** True for the end of a term, which passes without becoming overdue. */
     default boolean expires() {
         return false;

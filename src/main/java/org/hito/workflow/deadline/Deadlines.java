@@ -5,10 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Team;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
 import org.hito.platform.Cursor;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +26,17 @@ public class Deadlines {
 
     private static final Rows<Deadline> ROW = Rows.of(Deadline.class);
 
+    private static final String ACTIVE =
+            "FROM (%s) d LEFT JOIN initiative_view i ON i.id = d.initiative WHERE (i.status IN ('ON_HOLD', 'CLOSED')) IS NOT TRUE AND %s";
+
     private static final String OF_SOURCE =
             """
             (SELECT '%s' AS kind, d.id, d.day, d.title COLLATE "default" AS title, d.path, d.initiative, i.name AS initiative_name,
                (%s) IS TRUE AS mine, %s AS overdue
-             FROM (%s) d LEFT JOIN initiative_view i ON i.id = d.initiative
-             WHERE (i.status IN ('ON_HOLD', 'CLOSED')) IS NOT TRUE AND %s
-             ORDER BY d.day, d.id LIMIT :most)
+             %s ORDER BY d.day, d.id LIMIT :most)
             """;
+
+    private static final String COUNT = "SELECT count(*) FROM (SELECT 1 FROM (%s) other %s LIMIT %d) pending";
 
     private static final String EARLIEST = "SELECT * FROM (%s) found ORDER BY day, id LIMIT :most";
 
@@ -43,6 +50,8 @@ public class Deadlines {
 
     private static final String UNTIL = "SELECT * FROM (%s) d WHERE day <= :until";
 
+    private static final Pattern PERSONAL = Pattern.compile(":(person|today)\\b");
+
     /** Null components do not restrict the list. */
     public record Filter(@Nullable String kind, @Nullable UUID initiative, @Nullable LocalDate until) {}
 
@@ -50,12 +59,22 @@ public class Deadlines {
     private final JdbcClient jdbc;
     private final InitiativeAccess access;
     private final CommunityCalendar calendar;
+    private final Team team;
+    private final CurrentActor actor;
 
-    Deadlines(List<DeadlineSource> sources, JdbcClient jdbc, InitiativeAccess access, CommunityCalendar calendar) {
+    Deadlines(
+            List<DeadlineSource> sources,
+            JdbcClient jdbc,
+            InitiativeAccess access,
+            CommunityCalendar calendar,
+            Team team,
+            CurrentActor actor) {
         this.sources = sources;
         this.jdbc = jdbc;
         this.access = access;
         this.calendar = calendar;
+        this.team = team;
+        this.actor = actor;
     }
 
     /** The kinds that can be somebody's pending work. */
@@ -65,8 +84,8 @@ public class Deadlines {
 
     /** The current user's pending work, the earliest first. */
     public List<Deadline> pending(Filter filter, @Nullable String after, int limit) {
-        List<DeadlineSource> chosen = owned().filter(
-                        it -> filter.kind() == null || it.kind().equals(filter.kind()))
+        List<DeadlineSource> chosen = ownedByUser()
+                .filter(it -> filter.kind() == null || it.kind().equals(filter.kind()))
                 .toList();
         if (chosen.isEmpty()) {
             return List.of();
@@ -75,21 +94,49 @@ public class Deadlines {
         String conditions = (filter.initiative() == null ? "" : " AND d.initiative = :initiative")
                 + (filter.until() == null ? "" : " AND d.day <= :until")
                 + (cursor == null ? "" : " AND (d.day, d.id) > (:afterDay, :afterId)");
-        return statement(
-                        EARLIEST,
-                        chosen,
-                        it -> select(
-                                it,
-                                it.rows(),
-                                "true",
-                                "(" + it.owners() + ")" + conditions + (it.expires() ? " AND d.day >= :today" : "")),
-                        limit)
+        String sql = union(EARLIEST, chosen, it -> select(it, it.rows(), "true", isPending(it) + conditions));
+        return bind(withCachedPlan(sql.replace(":most", String.valueOf(limit))), chosen)
                 .param("initiative", filter.initiative())
                 .param("until", filter.until())
                 .param("afterDay", cursor == null ? null : cursor.day(0))
                 .param("afterId", cursor == null ? null : cursor.id(1))
                 .query(ROW)
                 .list();
+    }
+
+    /** Counts the rows of another query and the current user's pending work in one statement, up to a cap. */
+    public int countPendingWith(String other, UnaryOperator<StatementSpec> parameters, int cap) {
+        List<DeadlineSource> chosen = ownedByUser().toList();
+        String rows = chosen.stream()
+                .map(it -> " UNION ALL SELECT 1 " + ACTIVE.formatted(it.rows(), isPending(it)))
+                .collect(Collectors.joining());
+        return parameters
+                .apply(bind(COUNT.formatted(other, withCachedPlan(rows), cap), chosen))
+                .query(Integer.class)
+                .single();
+    }
+
+    private Stream<DeadlineSource> ownedByUser() {
+        boolean inNoTeam = team.fewOf(actor.person()).filter(List::isEmpty).isPresent();
+        return inNoTeam ? owned().filter(DeadlineSource::ownedOutsideTeams) : owned();
+    }
+
+    /**
+     * Planning these statements takes several times as long as running them, and PostgreSQL caches a plan only if the values of the parameters
+     * would not improve it. So subqueries hide the values, unless the user is in so many teams that the plan matters more.
+     */
+    private String withCachedPlan(String sql) {
+        if (team.fewOf(actor.person()).isEmpty()) {
+            return sql;
+        }
+        return PERSONAL.matcher(sql)
+                .replaceAll("(SELECT $0)")
+                .replace(":manyTeams", "false")
+                .replace(":teams", "CAST((SELECT :teams) AS uuid[])");
+    }
+
+    private static String isPending(DeadlineSource source) {
+        return "(" + source.owners() + ")" + (source.expires() ? " AND d.day >= :today" : "");
     }
 
     /** The first {@code limit} readable deadlines of each span of days. Both ends of a span are included. */
@@ -116,17 +163,25 @@ public class Deadlines {
     }
 
     private static String select(DeadlineSource source, String rows, String mine, String where) {
-        return OF_SOURCE.formatted(source.kind(), mine, source.expires() ? "false" : "d.day < :today", rows, where);
+        return OF_SOURCE.formatted(
+                source.kind(), mine, source.expires() ? "false" : "d.day < :today", ACTIVE.formatted(rows, where));
     }
 
     private StatementSpec statement(
             String outer, List<DeadlineSource> chosen, Function<DeadlineSource, String> select, int limit) {
-        StatementSpec statement =
-                jdbc.sql(outer.formatted(chosen.stream().map(select).collect(Collectors.joining(" UNION ALL "))));
+        return bind(union(outer, chosen, select), chosen).param("most", limit);
+    }
+
+    private static String union(String outer, List<DeadlineSource> chosen, Function<DeadlineSource, String> select) {
+        return outer.formatted(chosen.stream().map(select).collect(Collectors.joining(" UNION ALL ")));
+    }
+
+    private StatementSpec bind(String sql, List<DeadlineSource> chosen) {
+        StatementSpec statement = jdbc.sql(sql);
         for (DeadlineSource source : chosen) {
             statement = source.bind(statement);
         }
-        return access.bind(statement).param("today", calendar.today()).param("most", limit);
+        return access.bind(statement).param("today", calendar.today());
     }
 
     private List<Deadline> readable(StatementSpec statement) {

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
@@ -60,10 +61,7 @@ public class PendingWork {
         Cursor cursor = Objects.requireNonNullElse(Cursor.parse(after, 2), Cursor.of("", ""));
         String afterTask = cursor.part(0);
         String afterDeadline = cursor.part(1);
-        List<Entry> merged = Stream.concat(
-                        tasks(filter, afterTask, limit + 1), deadlines(filter, afterDeadline, limit + 1))
-                .sorted(Comparator.comparing(
-                        it -> Objects.requireNonNullElse(it.item().due(), LocalDate.MAX)))
+        List<Entry> merged = byDueDate(tasks(filter, afterTask, limit + 1), deadlines(filter, afterDeadline, limit + 1))
                 .toList();
         List<Entry> shown = merged.subList(0, Math.min(limit, merged.size()));
         for (Entry entry : shown) {
@@ -76,6 +74,23 @@ public class PendingWork {
         return new PageOf<>(
                 shown.stream().map(Entry::item).toList(),
                 merged.size() > limit ? Cursor.of(afterTask, afterDeadline).encoded() : null);
+    }
+
+    /** The first rows of the unfiltered list, without the tasks that the caller shows elsewhere. */
+    public List<PendingItem> mostUrgent(int limit, Predicate<MyTasks.TaskView> shownElsewhere) {
+        Stream<Entry> first = tasks.page(null, MyTasks.Scope.BOTH, null, limit).items().stream()
+                .filter(shownElsewhere.negate())
+                .map(it -> new Entry(item(it), it.cursor()));
+        return byDueDate(first, deadlines(new InboxFilter("", null, null, ""), "", limit))
+                .limit(limit)
+                .map(Entry::item)
+                .toList();
+    }
+
+    private static Stream<Entry> byDueDate(Stream<Entry> tasks, Stream<Entry> deadlines) {
+        return Stream.concat(tasks, deadlines)
+                .sorted(Comparator.comparing(
+                        it -> Objects.requireNonNullElse(it.item().due(), LocalDate.MAX)));
     }
 
     private Stream<Entry> tasks(InboxFilter filter, String after, int limit) {

@@ -9,22 +9,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.hito.identity.People;
 import org.hito.platform.BadInput;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Cursor;
-import org.hito.platform.InboxCount;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageOf;
-import org.hito.platform.past.Past;
+import org.hito.platform.ReadOnce;
 import org.hito.workflow.task.TaskThings.Thing;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Tasks of the acting person: those that are theirs and those that they may take, over all initiatives, by due date. */
 @Component
-public class MyTasks implements InboxCount {
+public class MyTasks {
 
     /** Which of my tasks: assigned to me, free for me to take, or both. */
     public enum Scope {
@@ -76,7 +76,7 @@ public class MyTasks implements InboxCount {
         }
     }
 
-    private static final int COUNT_CAP = 100;
+    private static final int SEARCHED = 200;
 
     private final TaskTable table;
     private final Audience audience;
@@ -84,7 +84,6 @@ public class MyTasks implements InboxCount {
     private final TaskThings things;
     private final People people;
     private final TaskNames taskNames;
-    private final Past past;
 
     MyTasks(
             TaskTable table,
@@ -92,15 +91,13 @@ public class MyTasks implements InboxCount {
             CurrentActor currentActor,
             TaskThings things,
             People people,
-            TaskNames taskNames,
-            Past past) {
+            TaskNames taskNames) {
         this.table = table;
         this.audience = audience;
         this.currentActor = currentActor;
         this.things = things;
         this.people = people;
         this.taskNames = taskNames;
-        this.past = past;
     }
 
     public PageOf<TaskView> page(@Nullable UUID initiative, Scope scope, @Nullable String after, int limit) {
@@ -147,17 +144,25 @@ public class MyTasks implements InboxCount {
                 .toList();
     }
 
-    /** At most a hundred: a badge says "99+". */
-    public int count() {
-        UUID person = currentActor.person();
-        return table.count(audience.of(person), COUNT_CAP);
+    /** Among the {@value #SEARCHED} tasks that are due first, those whose name passes the test. */
+    public List<TaskView> named(Predicate<String> test) {
+        List<TaskRow> rows =
+                dueFirst().stream().filter(it -> test.test(taskNames.of(it))).toList();
+        return rows.isEmpty() ? List.of() : views(rows, currentActor.person());
     }
 
-    /** For the frame of every page: what waits today, also beside what was. */
-    @Override
-    public int ofCurrentPerson() {
-        return past.now(this::count);
+    /** The names that {@link #named} tests. */
+    public List<String> names() {
+        return dueFirst().stream().map(taskNames::of).distinct().toList();
     }
+
+    private List<TaskRow> dueFirst() {
+        UUID person = currentActor.person();
+        return ReadOnce.read(
+                new DueFirst(person), () -> table.page(audience.of(person), Scope.BOTH, null, null, null, SEARCHED));
+    }
+
+    private record DueFirst(UUID person) {}
 
     /** A task that the acting person may see; 404 for all others. */
     public TaskView view(String id) {

@@ -6,11 +6,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import org.hito.document.DocumentView;
 import org.hito.document.ReadGrant;
 import org.hito.form.FormValue;
 import org.hito.platform.CurrentActor;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.Sha256;
 import org.hito.workflow.engine.ShippedModels;
 import org.hito.workflow.region.TaskAssignment;
@@ -122,15 +124,23 @@ public class TaskContext implements ReadGrant {
 
     @Override
     public boolean mayRead(DocumentView document) {
-        List<TaskRow> open = table.openIn(List.of(document.initiative())).stream()
-                .filter(this::grantsAccess)
-                .toList();
-        Set<String> mine = myTasks.doable(open.stream().map(TaskRow::id).toList());
+        List<TaskRow> open = ReadOnce.read(
+                new Granting(actor.person(), document.initiative()), () -> granting(document.initiative()));
         return open.stream()
-                .filter(it -> mine.contains(it.id()))
                 .anyMatch(it -> actor.person().equals(document.uploadedBy())
                         || StepAnswers.strings(readable(it, entries(it)))
                                 .contains(document.id().toString()));
+    }
+
+    private record Granting(UUID person, UUID initiative) {}
+
+    /** The current user's open tasks that give access to files. */
+    private List<TaskRow> granting(UUID initiative) {
+        List<TaskRow> open = table.openIn(List.of(initiative)).stream()
+                .filter(this::grantsAccess)
+                .toList();
+        Set<String> mine = myTasks.doable(open.stream().map(TaskRow::id).toList());
+        return open.stream().filter(it -> mine.contains(it.id())).toList();
     }
 
     private boolean grantsAccess(TaskRow task) {

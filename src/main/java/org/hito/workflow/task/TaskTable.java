@@ -192,13 +192,6 @@ class TaskTable {
                 .list();
     }
 
-    /** How many tasks wait for the person, counted no further than the cap. */
-    int count(Audience.Answers answers, int cap) {
-        return answers.bind(jdbc.sql(TasksOfPerson.count(answers, cap)))
-                .query(Integer.class)
-                .single();
-    }
-
     List<TaskRow> openOf(String businessKey, @Nullable UUID seat) {
         return jdbc.sql(
                         "SELECT * FROM inbox_task WHERE state = 'OPEN' AND business_key = :key AND (:seat::uuid IS NULL OR seat = :seat::uuid)")

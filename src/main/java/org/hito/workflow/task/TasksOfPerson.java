@@ -106,12 +106,9 @@ final class TasksOfPerson {
                         FREE + " AND t.form <> ALL (:without)"));
     }
 
-    /** Counts them, no further than the cap. */
-    static String count(Audience.Answers answers, int cap) {
-        return atMost(
-                cap,
-                "SELECT least(count(DISTINCT task), :rows) FROM (" + first(answers, KEYS, ROWS, "", FREE)
-                        + ") AS counted");
+    /** Selects their ids: all of them, or at least as many as the cap. */
+    static String ids(Audience.Answers answers, int cap) {
+        return atMost(cap, "SELECT DISTINCT task FROM (" + first(answers, KEYS, ROWS, "", FREE) + ") AS found");
     }
 
     private static String first(Audience.Answers answers, String keys, String rows, String on, String which) {

@@ -4,6 +4,7 @@ import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.Outcome;
@@ -33,11 +34,17 @@ class SearchPage {
     @Schema(name = "SearchResult")
     record ResultJson(String type, UUID id, String title, @Nullable UUID initiative, String url) {}
 
+    @Schema(name = "FoundPage")
+    record PageJson(String title, @Nullable UUID initiative, String url) {}
+
+    /** @param corrected the search that produced the results and pages, if nothing matched the typed one */
     record FoundJson(
             List<InitiativeJson> initiatives,
             List<ActorJson> actors,
             List<DecisionJson> decisions,
-            List<ResultJson> results) {}
+            List<ResultJson> results,
+            List<PageJson> pages,
+            @Nullable String corrected) {}
 
     private static final int PER_TYPE = 20;
     private static final int SHOWN_PER_TYPE = 5;
@@ -56,7 +63,9 @@ class SearchPage {
         model.addAttribute("q", q.strip());
         model.addAttribute("type", type);
         model.addAttribute("most", type.isEmpty() ? SHOWN_PER_TYPE : SHOWN_OF_ONE_TYPE);
-        model.addAttribute("groups", search.find(q, type, limit).groups());
+        GlobalSearch.Results results = search.find(q, type, limit);
+        model.addAttribute("groups", results.groups());
+        model.addAttribute("corrected", results.corrected());
         return "portfolio/search";
     }
 
@@ -86,10 +95,18 @@ class SearchPage {
                                 it.end().outcome(),
                                 it.chosen()))
                         .toList(),
-                results.groups().stream()
-                        .flatMap(group -> group.hits().stream())
-                        .flatMap(it -> Stream.ofNullable(it.url())
-                                .map(url -> new ResultJson(it.type(), it.id(), it.title(), it.initiative(), url)))
-                        .toList());
+                links(results, group -> !group.isPages()).toList(),
+                links(results, GlobalSearch.Group::isPages)
+                        .map(it -> new PageJson(it.title(), it.initiative(), it.url()))
+                        .toList(),
+                results.corrected());
+    }
+
+    private static Stream<ResultJson> links(GlobalSearch.Results results, Predicate<GlobalSearch.Group> wanted) {
+        return results.groups().stream()
+                .filter(wanted)
+                .flatMap(group -> group.hits().stream())
+                .flatMap(it -> Stream.ofNullable(it.url())
+                        .map(url -> new ResultJson(it.type(), it.id(), it.title(), it.initiative(), url)));
     }
 }

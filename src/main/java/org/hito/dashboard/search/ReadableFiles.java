@@ -1,0 +1,55 @@
+package org.hito.dashboard.search;
+
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.document.ReadDocument;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.initiative.Team;
+import org.springframework.stereotype.Component;
+
+/** Applies the read rule of files to search results. Outside the team it depends on the single file, and SQL cannot express it. */
+@Component
+class ReadableFiles {
+
+    private static final String TYPE = "file";
+
+    /** Each check takes several statements. */
+    private static final int CHECKED = 20;
+
+    private final ReadDocument documents;
+    private final Team team;
+    private final People people;
+
+    ReadableFiles(ReadDocument documents, Team team, People people) {
+        this.documents = documents;
+        this.team = team;
+        this.people = people;
+    }
+
+    /** Removes the files that the current user may not open, and those that are too many to check. */
+    List<SearchHit> filter(List<SearchHit> hits, SearchTerms terms) {
+        List<SearchHit> files =
+                hits.stream().filter(it -> it.type().equals(TYPE)).toList();
+        if (files.isEmpty() || people.current().has(Role.AUDITOR)) {
+            return hits;
+        }
+        Set<UUID> own = team
+                .membershipsOf(
+                        people.current().id(),
+                        files.stream().map(SearchHit::initiative).distinct().toList())
+                .stream()
+                .map(Team.Member::initiative)
+                .collect(Collectors.toSet());
+        Set<SearchHit> granted = files.stream()
+                .filter(it -> terms.isSpecific() && !own.contains(it.initiative()))
+                .limit(CHECKED)
+                .filter(it -> documents.find(it.id().toString()).isPresent())
+                .collect(Collectors.toSet());
+        return hits.stream()
+                .filter(it -> !it.type().equals(TYPE) || own.contains(it.initiative()) || granted.contains(it))
+                .toList();
+    }
+}

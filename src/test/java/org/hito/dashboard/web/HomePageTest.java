@@ -1,0 +1,100 @@
+package org.hito.dashboard.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.hito.platform.PageLimit;
+import org.hito.testing.Api;
+import org.hito.testing.As;
+import org.hito.testing.DemoTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.web.servlet.MockMvc;
+
+@DemoTest
+class HomePageTest {
+
+    @Autowired
+    MockMvc mvc;
+
+    @Autowired
+    As as;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "director",
+                "professional",
+                "secretary",
+                "chair",
+                "council1",
+                "council4",
+                "advisor1",
+                "advisor8",
+                "auditor",
+                "admin"
+            })
+    void theMenuCountsTheRowsOfTheList(String user) {
+        int rows = new Api(mvc, as)
+                .get(as.view(user).id(), "/api/inbox?limit=100")
+                .required("items")
+                .size();
+        String inbox = page(user, "/inbox");
+
+        assertThat(all(inbox, "(data-pending)")).hasSize(Math.min(rows, PageLimit.DEFAULT));
+        for (String page : List.of(inbox, page(user, "/"))) {
+            assertThat(all(page, "class=\"count\"><span aria-hidden=\"true\">([^<]+)"))
+                    .isEqualTo(rows == 0 ? List.of() : List.of(String.valueOf(rows)));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"director", "professional", "chair", "advisor1", "auditor"})
+    void theSummaryAgreesWithTheListOfInitiatives(String user) {
+        String list = page(user, "/initiatives");
+        String summary = all(page(user, "/"), "(?s)class=\"home-summary\"(.*?)</section>")
+                .get(0);
+        List<String> levels = all(list, "data-level=\"(\\w+)\"");
+
+        assertThat(all(summary, "href=\"/initiatives/([^\"]+)\""))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderElementsOf(all(list, "data-health=\"([^\"]+)\""));
+        Map.of("ON_TRACK", "en meta", "AT_RISK", "en riesgo", "OFF_TRACK", "crítica")
+                .forEach((level, label) -> assertThat(all(summary, ">(\\d+) " + label).stream()
+                                .mapToInt(Integer::parseInt)
+                                .sum())
+                        .as(level)
+                        .isEqualTo(Collections.frequency(levels, level)));
+    }
+
+    @Test
+    void recentResultsLeadToPagesThatAnAdviserMayOpen() {
+        String results = all(page("advisor1", "/"), "(?s)class=\"home-results\"(.*?)</section>")
+                .get(0);
+
+        assertThat(all(results, "href=\"([^\"]+)\"")).isNotEmpty().allSatisfy(it -> assertThat(page("advisor1", it))
+                .contains("Energía Eléctrica"));
+    }
+
+    @Test
+    void anAdministratorGetsNoSummary() {
+        assertThat(page("admin", "/")).doesNotContain("home-summary", "home-results");
+    }
+
+    private String page(String user, String path) {
+        return new Api(mvc, as).page(as.view(user).id(), path);
+    }
+
+    private static List<String> all(String html, String regex) {
+        return Pattern.compile(regex)
+                .matcher(html)
+                .results()
+                .map(it -> it.group(1))
+                .toList();
+    }
+}
