@@ -6,6 +6,7 @@ const ID_REFERENCES = ["for", "form", "list", "aria-labelledby", "aria-described
 
 document.querySelectorAll(".page-part").forEach((part, index) => {
   const body = part.querySelector(".page-part-body");
+  const summary = part.querySelector("summary");
   const link = body.querySelector("a");
   const load = async () => {
     if (!part.open || !link.isConnected || body.ariaBusy) return;
@@ -13,9 +14,10 @@ document.querySelectorAll(".page-part").forEach((part, index) => {
     const page = await read(link.href);
     body.ariaBusy = null;
     if (!page) return;
-    const content = extract(page, part.querySelector("summary").textContent.trim());
+    const content = extract(page, summary.textContent.trim());
     resolveUrls(content, link.href);
     renameTakenIds(content, `part${index}-`);
+    qualifyLandmarks(content, summary.id);
     body.replaceChildren(...content.childNodes);
     loadScripts(body);
     htmx.process(body);
@@ -28,7 +30,7 @@ document.querySelectorAll(".page-part").forEach((part, index) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     part.open = true;
-    part.querySelector("summary").focus({ preventScroll: true });
+    summary.focus({ preventScroll: true });
     part.scrollIntoView();
   });
 });
@@ -78,6 +80,13 @@ function renameTakenIds(content, prefix) {
       }
     }
     for (const link of content.querySelectorAll(`a[href="#${CSS.escape(id)}"]`)) link.setAttribute("href", `#${prefix}${id}`);
+  }
+}
+
+/** Two parts can have sections of the same name, which a screen reader must tell apart. */
+function qualifyLandmarks(content, labelId) {
+  for (const section of content.querySelectorAll("section[aria-labelledby], aside")) {
+    section.setAttribute("aria-labelledby", `${labelId} ${section.getAttribute("aria-labelledby") ?? ""}`.trim());
   }
 }
 

@@ -43,7 +43,7 @@ class PagePartsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/continuity", "/council", "/direction", "/history"})
+    @ValueSource(strings = {"/continuity", "/council", "/direction", "/history", "/needs", "/deals"})
     void allPartsOfAPageUnfoldTogetherAndStayAccessible(String page) {
         try (Visitor director = director(Screen.PHONE).open(initiative + page)) {
             unfoldAll(director);
