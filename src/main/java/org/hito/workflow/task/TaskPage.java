@@ -24,7 +24,7 @@ public class TaskPage {
     /**
      * A task before its reader.
      *
-     * @param holder who has taken it or, until then, everybody who is in charge of it; null if there is nobody
+     * @param holders who has taken it or, until then, everybody who is in charge of it
      * @param next what people do after it, and what ends where an answer closes it
      * @param elsewhere page of another module on which the task is better done, or null
      * @param guest whether the reader holds a step that the chamber has assigned, without being in the initiative's team
@@ -32,7 +32,7 @@ public class TaskPage {
     public record Shown(
             TaskView task,
             State state,
-            @Nullable String holder,
+            List<String> holders,
             String purpose,
             List<Models.Next> next,
             @Nullable Instant draftSavedAt,
@@ -114,7 +114,7 @@ public class TaskPage {
         return new Shown(
                 myTasks.view(id),
                 state(row),
-                holder(row),
+                holders(row),
                 visible.stream()
                         .flatMap(it -> it.instructions(row.facts()).stream())
                         .findFirst()
@@ -146,16 +146,15 @@ public class TaskPage {
                 .toList();
     }
 
-    private @Nullable String holder(TaskRow row) {
-        if (row.assignee() == null && row.state() == TaskRow.State.OPEN) {
-            List<String> names =
-                    doers.stream().flatMap(it -> it.named(row).stream()).toList();
-            return names.isEmpty() ? null : String.join(", ", names);
+    private List<String> holders(TaskRow row) {
+        if (row.assignee() != null) {
+            return people.all(List.of(row.assignee())).values().stream()
+                    .map(PersonView::displayName)
+                    .toList();
         }
-        PersonView holder = row.assignee() == null
-                ? null
-                : people.all(List.of(row.assignee())).get(row.assignee());
-        return holder == null ? null : holder.displayName();
+        return row.state() == TaskRow.State.OPEN
+                ? doers.stream().flatMap(it -> it.named(row).stream()).toList()
+                : List.of();
     }
 
     private Place place(TaskRow row) {
