@@ -47,6 +47,9 @@ public class PdfPrinter {
     /** Without a version: the same sheet is to give the same bytes after an update as well. */
     private static final String PRODUCER = "Hito";
 
+    /** A template with this element asks for {@link PdfLastPage}. */
+    private static final String BALANCED = "<style id=\"compact\">";
+
     private static final Pattern NOT_XML =
             Pattern.compile("[^\\t\\n\\r\\x20-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]");
 
@@ -79,7 +82,9 @@ public class PdfPrinter {
 
     private static byte[] print(PdfSheet sheet, String page, IntConsumer begun) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (PdfBoxRenderer renderer = fitted(NOT_XML.matcher(page).replaceAll("\uFFFD"), begun)) {
+        String xml = NOT_XML.matcher(page).replaceAll("\uFFFD");
+        try (PdfBoxRenderer renderer =
+                xml.contains(BALANCED) ? PdfLastPage.balance(xml, it -> fitted(it, begun)) : fitted(xml, begun)) {
             PDDocument printed = renderer.createPDFKeepOpen();
             printed.getDocumentInformation().setCreationDate(calendar(sheet));
             printed.getDocumentInformation().setModificationDate(calendar(sheet));

@@ -123,7 +123,7 @@ class CockpitTest extends ProjectJourney {
                     .isNotEmpty()
                     .allMatch(it -> text.contains(
                             it.path("initiative").path("name").asString().split(" ")[0]));
-            assertThat(pdf.getNumberOfPages()).isBetween(1 + lines.size(), 1 + 2 * lines.size());
+            assertThat(pdf.getNumberOfPages()).isBetween(2, 1 + 2 * lines.size());
         }
         byte[] workbook = client.bytes("director", "/api/portfolio/report?format=xlsx");
         try (ReadableWorkbook read = new ReadableWorkbook(new ByteArrayInputStream(workbook))) {

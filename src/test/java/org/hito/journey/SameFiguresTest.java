@@ -140,7 +140,7 @@ class SameFiguresTest {
             assertShown(between(reports, "data-period=\"all\"", "</section>"), total.getKey(), total.getValue());
             assertCells(row(workbook, "report.totals", total.getKey()), 1, total.getValue());
             assertThat(between(pdf, text("report.money.all"), " · IC-"))
-                    .contains(printed(total.getKey(), total.getValue()));
+                    .contains(printedTotal(total.getKey(), total.getValue(), portfolio));
         }
         assertThat(yearTotals).containsKey("COP");
         for (var total : yearTotals.entrySet()) {
@@ -148,7 +148,7 @@ class SameFiguresTest {
                     between(reports, "data-period=\"" + year + "\"", "</section>"), total.getKey(), total.getValue());
             assertCells(row(workbook, "report.totals.year", total.getKey()), 1, total.getValue());
             assertThat(between(pdf, "Recursos de " + year, text("report.money.all")))
-                    .contains(printed(total.getKey(), total.getValue()));
+                    .contains(printedTotal(total.getKey(), total.getValue(), portfolio));
         }
     }
 
@@ -311,6 +311,17 @@ class SameFiguresTest {
                 .filter(figures::containsKey)
                 .map(it -> written(figures.get(it)))
                 .collect(Collectors.joining(" ", currency + " ", " "));
+    }
+
+    /** The total of several initiatives also shows the surplus, so that its gap can be checked. */
+    private static String printedTotal(String currency, Map<String, BigDecimal> figures, JsonNode portfolio) {
+        String row = printed(currency, figures);
+        if (portfolio.size() == 1 || !figures.containsKey("needed")) {
+            return row;
+        }
+        BigDecimal surplus = figures.get("pledged").add(figures.get("gap")).subtract(figures.get("needed"));
+        String start = currency + " " + written(figures.get("needed")) + " " + written(figures.get("pledged")) + " ";
+        return surplus.signum() == 0 ? row : row.replace(start, start + written(surplus) + " ");
     }
 
     private static String written(BigDecimal amount) {

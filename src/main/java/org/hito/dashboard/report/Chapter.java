@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The report's data for one initiative, limited to what the reader may see.
  *
- * @param funds its money in the current calendar year. The line has the cumulative money
+ * @param funds its money in the period's calendar year. The line has the cumulative money
  * @param decisions those of the reporting period
  * @param year null if none is running, or if the reader is recused from it
  * @param firms the participating firms

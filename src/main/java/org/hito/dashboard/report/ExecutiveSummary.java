@@ -1,8 +1,6 @@
 package org.hito.dashboard.report;
 
 import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -26,23 +24,11 @@ import org.hito.finance.totals.BudgetLineTotal;
 public record ExecutiveSummary(
         List<Cockpit.Line> lines, List<PendingDecision> pending, int year, Map<UUID, YearFunds> funds) {
 
-    /** How much of an initiative's budget for the year is pledged. */
-    public record FundingBar(String initiative, String currency, BigDecimal needed, BigDecimal pledged) {
-
-        public int percent() {
-            return pledged.movePointRight(2)
-                    .divide(needed, 0, RoundingMode.HALF_UP)
-                    .intValue();
-        }
-    }
-
     static final Comparator<Cockpit.Line> WORST_FIRST = Comparator.comparing(
                     (Cockpit.Line it) -> it.health().overall())
             .thenComparingInt(Cockpit.Line::lateBy)
             .reversed()
             .thenComparing(it -> it.initiative().name());
-
-    private static final int BARS = 6;
 
     static ExecutiveSummary of(List<Chapter> chapters, int year) {
         return new ExecutiveSummary(
@@ -80,33 +66,8 @@ public record ExecutiveSummary(
         return BudgetLineTotal.sum(lines.stream().flatMap(it -> fundsOf(it).budgetLines().stream()));
     }
 
-    /** By currency, the pledges that cover no need. They explain why the total gap exceeds the need less the pledges. */
-    public Map<String, BigDecimal> surpluses(List<Money> totals) {
-        Map<String, BigDecimal> surpluses = new TreeMap<>();
-        for (Money total : totals) {
-            if (total.needed() != null) {
-                surpluses.put(total.currency(), total.pledged().add(total.gap()).subtract(total.needed()));
-            }
-        }
-        surpluses.values().removeIf(it -> it.signum() == 0);
-        return surpluses;
-    }
-
-    /** The initiatives with the lowest coverage of their budget for the year. */
-    public List<FundingBar> bars() {
-        List<FundingBar> bars = new ArrayList<>();
-        for (Cockpit.Line line : lines) {
-            for (Money money : fundsOf(line).money()) {
-                if (money.needed() != null && money.needed().signum() > 0) {
-                    bars.add(new FundingBar(
-                            line.initiative().name(), money.currency(), money.needed(), money.pledged()));
-                }
-            }
-        }
-        return bars.stream()
-                .sorted(Comparator.comparingInt(FundingBar::percent))
-                .limit(BARS)
-                .toList();
+    public boolean hasMovedDates() {
+        return lines.stream().anyMatch(it -> !it.health().rescheduled().isEmpty());
     }
 
     public String initiativeOf(PendingDecision decision) {
@@ -118,7 +79,7 @@ public record ExecutiveSummary(
                 .name();
     }
 
-    private YearFunds fundsOf(Cockpit.Line line) {
+    YearFunds fundsOf(Cockpit.Line line) {
         return Objects.requireNonNull(funds.get(line.initiative().id()));
     }
 

@@ -2,7 +2,6 @@ package org.hito.dashboard.report;
 
 import static java.util.stream.Collectors.groupingBy;
 
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,11 @@ import org.springframework.transaction.annotation.Transactional;
 public class GatherReport {
 
     /** @param complete false if the filter matches more initiatives than the summary covers */
-    public record Preview(ExecutiveSummary summary, boolean complete) {}
+    public record Preview(
+            ExecutiveSummary summary,
+            ReportAchievements achievements,
+            Map<UUID, List<ReadIndicator>> indicators,
+            boolean complete) {}
 
     private static final int BATCH = 50;
 
@@ -53,6 +56,7 @@ public class GatherReport {
     private final ReportProgress progress;
     private final KnownDifferences differences;
     private final FundingPeriods periods;
+    private final AchievementLoader achievements;
 
     GatherReport(
             Cockpit cockpit,
@@ -65,7 +69,8 @@ public class GatherReport {
             Participation participation,
             ReportProgress progress,
             KnownDifferences differences,
-            FundingPeriods periods) {
+            FundingPeriods periods,
+            AchievementLoader achievements) {
         this.cockpit = cockpit;
         this.pending = pending;
         this.decisions = decisions;
@@ -77,30 +82,47 @@ public class GatherReport {
         this.progress = progress;
         this.differences = differences;
         this.periods = periods;
+        this.achievements = achievements;
     }
 
     /** Summarises the first initiatives by name, so that a page stays fast with any number of them. */
     @Transactional(readOnly = true)
-    public Preview preview(InitiativeList.Filter filter, int limit, int year) {
+    public Preview preview(InitiativeList.Filter filter, int limit, ReportPeriod period) {
         PageOf<Cockpit.Line> page = cockpit.page(filter.forReport(), null, limit, 0);
         List<Cockpit.Line> lines =
                 page.items().stream().sorted(ExecutiveSummary.WORST_FIRST).toList();
         return new Preview(
-                new ExecutiveSummary(lines, pending.of(lines), year, funds(lines, year)), page.next() == null);
+                new ExecutiveSummary(lines, pending.of(lines), period.year(), funds(lines, period.year())),
+                achievements(lines, period),
+                indicators(lines, period),
+                page.next() == null);
     }
 
     @Transactional(readOnly = true)
-    public List<Chapter> of(InitiativeList.Filter filter, LocalDate from, LocalDate to, int year) {
+    public Report of(InitiativeList.Filter filter, ReportPeriod period, ReportPeriod decided) {
         List<Cockpit.Line> lines = PageOf.all(after -> cockpit.page(filter.forReport(), after, PageLimit.MAX, 0))
                 .sorted(ExecutiveSummary.WORST_FIRST)
                 .toList();
-        Map<UUID, YearFunds> funds = funds(lines, year);
+        Map<UUID, YearFunds> funds = funds(lines, period.year());
         List<Chapter> chapters = new ArrayList<>();
         for (int i = 0; i < lines.size(); i += BATCH) {
-            chapters.addAll(chapters(lines.subList(i, Math.min(i + BATCH, lines.size())), funds, from, to));
+            chapters.addAll(chapters(lines.subList(i, Math.min(i + BATCH, lines.size())), funds, period, decided));
             progress.tell(LOADED * chapters.size() / lines.size());
         }
-        return chapters;
+        return new Report(period, decided, chapters, achievements(lines, period));
+    }
+
+    private ReportAchievements achievements(List<Cockpit.Line> lines, ReportPeriod period) {
+        return achievements.of(lines.stream().map(Cockpit.Line::initiative).toList(), period);
+    }
+
+    private Map<UUID, List<ReadIndicator>> indicators(List<Cockpit.Line> lines, ReportPeriod period) {
+        List<UUID> open = lines.stream()
+                .map(Cockpit.Line::initiative)
+                .filter(it -> it.status().open())
+                .map(InitiativeList.Row::id)
+                .toList();
+        return indicators.until(open, period.to());
     }
 
     private Map<UUID, YearFunds> funds(List<Cockpit.Line> lines, int year) {
@@ -108,17 +130,14 @@ public class GatherReport {
                 .collect(Collectors.toMap(Map.Entry::getKey, it -> YearFunds.of(it.getValue())));
     }
 
-    private List<Chapter> chapters(List<Cockpit.Line> lines, Map<UUID, YearFunds> funds, LocalDate from, LocalDate to) {
+    private List<Chapter> chapters(
+            List<Cockpit.Line> lines, Map<UUID, YearFunds> funds, ReportPeriod period, ReportPeriod decided) {
         List<UUID> ids = lines.stream().map(it -> it.initiative().id()).toList();
         Map<UUID, List<PendingDecision>> pendingOf =
                 pending.of(lines).stream().collect(groupingBy(PendingDecision::initiative));
-        Map<UUID, List<Decision>> decisionsOf = decisions.ofEach(ids, from, to, PageLimit.DEFAULT);
+        Map<UUID, List<Decision>> decisionsOf = decisions.ofEach(ids, decided.from(), decided.to(), Integer.MAX_VALUE);
         Map<UUID, RunningYear> yearOf = years.of(ids);
-        Map<UUID, List<ReadIndicator>> indicatorsOf = indicators.latest(lines.stream()
-                .map(Cockpit.Line::initiative)
-                .filter(it -> it.status().open())
-                .map(InitiativeList.Row::id)
-                .toList());
+        Map<UUID, List<ReadIndicator>> indicatorsOf = indicators(lines, period);
         Map<UUID, List<ProjectSummary>> projectsOf =
                 projects.in(ids).stream().collect(groupingBy(ProjectSummary::initiative));
         return lines.stream()

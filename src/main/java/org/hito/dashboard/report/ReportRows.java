@@ -3,6 +3,7 @@ package org.hito.dashboard.report;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.hito.council.item.ItemTitles;
 import org.hito.dashboard.PlanMoved;
@@ -58,8 +59,8 @@ class ReportRows {
             case INITIATIVES -> List.of(initiative(line));
             case MILESTONES -> rows(line.stations(), it -> milestone(line, it));
             case PENDING -> rows(chapter.pending(), it -> row(it.title(), it.forum(), it.since(), it.due()));
-            case MONEY -> money(line.money());
-            case YEAR_MONEY -> money(chapter.funds().money());
+            case MONEY -> rows(line.money(), ReportRows::money);
+            case YEAR_MONEY -> rows(chapter.funds().money(), ReportRows::money);
             case BUDGET_LINES -> rows(chapter.funds().budgetLines(), this::budgetLine);
             case DECISIONS ->
                 rows(
@@ -69,6 +70,7 @@ class ReportRows {
                                 text.get("status." + it.outcome()),
                                 calendar.dayOf(it.decidedAt())));
             case STATUS -> rows(line.health().dimensions(), this::rating);
+            case MOVED -> rows(line.health().rescheduled(), this::moved);
             case PLAN -> chapter.year() == null ? List.of() : plan(chapter.year());
             case INDICATORS -> rows(chapter.indicators(), this::indicator);
             case PROJECTS -> rows(chapter.projects(), it -> project(line, it));
@@ -76,18 +78,16 @@ class ReportRows {
         };
     }
 
-    static List<List<Object>> money(List<Health.Money> money) {
-        return rows(
-                money,
-                it -> row(
-                        it.currency(),
-                        it.needed(),
-                        it.pledged(),
-                        it.received(),
-                        it.spent(),
-                        it.needed() == null ? null : it.gap(),
-                        it.overdue(),
-                        it.projectFunds()));
+    static List<Object> money(Health.Money it) {
+        return row(
+                it.currency(),
+                it.needed(),
+                it.pledged(),
+                it.received(),
+                it.spent(),
+                it.needed() == null ? null : it.gap(),
+                it.overdue(),
+                it.projectFunds());
     }
 
     String mainReason(Health health) {
@@ -96,6 +96,11 @@ class ReportRows {
             return health.overall().needsAttention() ? text.get("health.restricted") : BLANK;
         }
         return reasons.get(0).text() + (reasons.size() == 1 ? "" : " · " + text.get("health.more", reasons.size() - 1));
+    }
+
+    private List<Object> moved(Health.Rescheduled it) {
+        return row(
+                it.name(), it.firstDue(), it.due(), it.grounds() == null ? text.get("moved.no-grounds") : it.grounds());
     }
 
     private List<Object> budgetLine(BudgetLineTotal line) {
@@ -116,12 +121,7 @@ class ReportRows {
             Station next = line.stations().get(phase.ordinal());
             Move move = planMoved.of(initiative, phase);
             cells.addAll(row(
-                    phase.milestone(),
-                    next.milestone().planned(),
-                    expected(next),
-                    line.lateBy(),
-                    move.from(),
-                    move.workingDays()));
+                    phase, next.milestone().planned(), expected(next), line.lateBy(), move.from(), move.workingDays()));
         }
         cells.addAll(row(line.health().overall(), mainReason(line.health())));
         return cells;
@@ -130,12 +130,11 @@ class ReportRows {
     private List<Object> milestone(Cockpit.Line line, Station station) {
         Phase phase = station.milestone().phase();
         if (station.milestone().broughtIn()) {
-            return row(
-                    phase.milestone(), null, null, station.reached(), null, null, text.get("platform.phase.elsewhere"));
+            return row(phase, null, null, station.reached(), null, null, text.get("platform.phase.elsewhere"));
         }
         Move move = planMoved.of(line.initiative(), phase);
         return row(
-                phase.milestone(),
+                phase,
                 station.milestone().planned(),
                 expected(station),
                 station.reached(),
@@ -175,9 +174,9 @@ class ReportRows {
     private List<Object> indicator(ReadIndicator read) {
         Baseline baseline = read.indicator().baseline();
         Measurement last = read.last();
-        Target target = read.next(calendar.today());
+        Target target = read.next(Objects.requireNonNullElseGet(read.endedOn(), calendar::today));
         return row(
-                read.indicator().name() + " (" + read.indicator().unit() + ")",
+                IndicatorFigures.title(read),
                 baseline == null ? null : baseline.value(),
                 last == null ? null : last.value(),
                 last == null ? null : last.on(),

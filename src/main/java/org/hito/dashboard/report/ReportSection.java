@@ -42,7 +42,8 @@ enum ReportSection {
             "health.money.overdue",
             "health.money.projectFunds"),
     BUDGET_LINES(
-            "export.column.budgetLine", "health.money.currency", "ledger.funds.OPERATIONS", "ledger.funds.PROJECTS");
+            "export.column.budgetLine", "health.money.currency", "ledger.funds.OPERATIONS", "ledger.funds.PROJECTS"),
+    MOVED("matter", "first", "new-date", "grounds");
 
     private final List<String> columns;
 

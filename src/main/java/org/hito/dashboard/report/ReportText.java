@@ -2,7 +2,10 @@ package org.hito.dashboard.report;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import org.hito.dashboard.report.ReportTable.Cell;
 import org.hito.dashboard.status.Level;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.Phase;
@@ -43,7 +46,43 @@ class ReportText {
         if (value instanceof Level level) {
             return get("health.level." + level);
         }
+        if (value instanceof Phase phase) {
+            return get("report.milestone", phase.ordinal() + 1, get("Phase." + phase));
+        }
+        if (value instanceof Integer count) {
+            return amounts.of(BigDecimal.valueOf(count));
+        }
         return value instanceof BigDecimal amount ? amounts.of(amount) : Objects.toString(value, "");
+    }
+
+    ReportTable table(String title, List<String> columns, List<List<Object>> rows, String note) {
+        return tableWithHeadings(title, columns.stream().map(this::heading).toList(), rows, note);
+    }
+
+    /** Leaves out the columns that are blank in every row. */
+    ReportTable tableWithHeadings(String title, List<String> headings, List<List<Object>> rows, String note) {
+        List<Integer> used = IntStream.range(0, headings.size())
+                .filter(i -> rows.stream().anyMatch(it -> !it.get(i).equals(ReportRows.BLANK)))
+                .boxed()
+                .toList();
+        return new ReportTable(
+                title,
+                used.stream()
+                        .map(i -> new Cell(
+                                headings.get(i),
+                                rows.stream().anyMatch(it -> it.get(i) instanceof Number) ? "num" : ""))
+                        .toList(),
+                rows.stream()
+                        .map(it -> used.stream().map(it::get).map(this::cell).toList())
+                        .toList(),
+                note);
+    }
+
+    Cell cell(Object value) {
+        if (value instanceof Level level) {
+            return new Cell(format(level), "level " + level);
+        }
+        return new Cell(format(value), value instanceof Number ? "num" : "");
     }
 
     String phase(Phase phase) {

@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.hito.dashboard.goal.GoalProgress;
+import org.hito.dashboard.status.Health;
+import org.hito.initiative.Phase;
 import org.hito.platform.web.XlsxText;
+import org.hito.results.reading.ReadIndicator;
 import org.springframework.stereotype.Component;
 
 /** The report as a workbook, with one sheet per section. Dates and numbers keep their type, and text never becomes a formula. */
@@ -26,17 +29,31 @@ public class ReportWorkbook {
 
     private final ReportRows content;
     private final GoalRows goalRows;
+    private final AchievementRows achievements;
+    private final IndicatorFigures figures;
+    private final FundingTables funding;
     private final ReportText text;
 
-    ReportWorkbook(ReportRows content, GoalRows goalRows, ReportText text) {
+    ReportWorkbook(
+            ReportRows content,
+            GoalRows goalRows,
+            AchievementRows achievements,
+            IndicatorFigures figures,
+            FundingTables funding,
+            ReportText text) {
         this.content = content;
         this.goalRows = goalRows;
+        this.achievements = achievements;
+        this.figures = figures;
+        this.funding = funding;
         this.text = text;
     }
 
     /** Spreadsheets refer to sheets by position, so add new ones at the end. */
-    public void write(List<Chapter> chapters, List<GoalProgress> goals, int year, OutputStream to) throws IOException {
-        ExecutiveSummary summary = ExecutiveSummary.of(chapters, year);
+    public void write(Report report, List<GoalProgress> goals, OutputStream to) throws IOException {
+        ExecutiveSummary summary = report.summary();
+        List<Chapter> chapters = report.chapters();
+        int year = summary.year();
         String allYears = text.get("funding.year.all");
         try (Workbook workbook = new Workbook(to, "Hito", "1.0")) {
             for (ReportSection section : EnumSet.range(ReportSection.INITIATIVES, ReportSection.FIRMS)) {
@@ -46,21 +63,18 @@ public class ReportWorkbook {
                     sheet(workbook, section.titleKey(), columns(section), rows(section, chapters));
                 }
             }
-            moneySheet(
-                    workbook,
-                    "report.totals",
-                    ReportSection.MONEY.columns(),
-                    ReportRows.money(summary.totals()),
-                    allYears);
+            totalsSheet(workbook, "report.totals", ReportSection.MONEY, summary.totals(), allYears);
             goalSheets(workbook, goals);
             moneySheet(workbook, ReportSection.YEAR_MONEY, chapters, year);
-            moneySheet(
-                    workbook,
-                    "report.totals.year",
-                    ReportSection.YEAR_MONEY.columns(),
-                    ReportRows.money(summary.yearTotals()),
-                    year);
+            totalsSheet(workbook, "report.totals.year", ReportSection.YEAR_MONEY, summary.yearTotals(), year);
             moneySheet(workbook, ReportSection.BUDGET_LINES, chapters, year);
+            achievementSheets(workbook, report.achievements());
+            valueSheet(workbook, chapters);
+            sheet(
+                    workbook,
+                    ReportSection.MOVED.titleKey(),
+                    columns(ReportSection.MOVED),
+                    rows(ReportSection.MOVED, chapters));
             workbook.setActiveTab(FIRST_YEAR_SHEET);
         }
     }
@@ -83,14 +97,52 @@ public class ReportWorkbook {
                         .toList());
     }
 
-    private void moneySheet(Workbook workbook, ReportSection section, List<Chapter> chapters, Object year) {
-        moneySheet(workbook, section.titleKey(), columns(section), rows(section, chapters), year);
+    private void achievementSheets(Workbook workbook, ReportAchievements all) {
+        sheetWithHeadings(workbook, "report.achievements", achievements.headings(all), achievements.rows(all));
+        sheet(
+                workbook,
+                "report.period.label",
+                List.of("portfolio.filter.from", "portfolio.filter.to", "elsewhere"),
+                List.of(ReportRows.row(all.from(), all.to(), achievements.note(all.total()))));
+        List<List<Object>> comments = all.initiatives().stream()
+                .flatMap(item -> Stream.ofNullable(item.comment())
+                        .map(it -> ReportRows.row(item.name(), it.text(), it.author(), it.writtenOn())))
+                .toList();
+        sheet(
+                workbook,
+                "report-comments.title",
+                List.of("initiative", "export.column.comment", "export.column.written-by", "day"),
+                comments);
+    }
+
+    private void valueSheet(Workbook workbook, List<Chapter> chapters) {
+        List<List<Object>> rows = new ArrayList<>();
+        for (Chapter chapter : chapters) {
+            String name = chapter.line().initiative().name();
+            for (ReadIndicator indicator : chapter.indicators()) {
+                figures.values(indicator)
+                        .forEach(it -> rows.add(prepend(name, prepend(IndicatorFigures.title(indicator), it))));
+            }
+        }
+        sheet(workbook, "results.values", prepend("initiative", prepend("indicator", IndicatorFigures.COLUMNS)), rows);
     }
 
     /** The last column says which year the figures are for. */
-    private void moneySheet(
-            Workbook workbook, String title, List<String> columns, List<List<Object>> rows, Object year) {
-        sheet(workbook, title, append(columns, "funding.year"), ReportRows.rows(rows, it -> append(it, year)));
+    private void moneySheet(Workbook workbook, ReportSection section, List<Chapter> chapters, Object year) {
+        sheet(
+                workbook,
+                section.titleKey(),
+                append(columns(section), "funding.year"),
+                ReportRows.rows(rows(section, chapters), it -> append(it, year)));
+    }
+
+    private void totalsSheet(
+            Workbook workbook, String title, ReportSection section, List<Health.Money> totals, Object year) {
+        sheet(
+                workbook,
+                title,
+                append(append(section.columns(), "funding.year"), "surplus"),
+                ReportRows.rows(totals, it -> append(append(ReportRows.money(it), year), funding.surplus(it))));
     }
 
     private static List<String> columns(ReportSection section) {
@@ -112,9 +164,13 @@ public class ReportWorkbook {
     }
 
     private void sheet(Workbook workbook, String title, List<String> columns, List<List<Object>> rows) {
+        sheetWithHeadings(workbook, title, columns.stream().map(text::heading).toList(), rows);
+    }
+
+    private void sheetWithHeadings(Workbook workbook, String title, List<String> columns, List<List<Object>> rows) {
         Worksheet sheet = workbook.newWorksheet(text.get(title));
         for (int column = 0; column < columns.size(); column++) {
-            String heading = text.heading(columns.get(column));
+            String heading = columns.get(column);
             sheet.inlineString(0, column, heading);
             int width = Math.max(MIN_WIDTH, heading.length());
             for (int row = 0; row < rows.size(); row++) {
@@ -139,6 +195,9 @@ public class ReportWorkbook {
             sheet.style(row, column)
                     .format(amount.stripTrailingZeros().scale() <= 0 ? "#,##0" : "#,##0.00")
                     .set();
+        } else if (value instanceof Phase phase) {
+            // Formulas may look up the milestone's code, which is the same in every language.
+            sheet.inlineString(row, column, phase.milestone());
         } else if (value instanceof Number number) {
             sheet.value(row, column, number);
         } else if (!value.equals(ReportRows.BLANK)) {

@@ -43,7 +43,8 @@ public record Health(
      * @param text a sentence with the record's name, both dates and the reason
      */
     @Schema(name = "HealthRescheduled")
-    public record Rescheduled(LocalDate firstDue, LocalDate due, @Nullable String grounds, String text, String url) {}
+    public record Rescheduled(
+            String name, LocalDate firstDue, LocalDate due, @Nullable String grounds, String text, String url) {}
 
     /**
      * Totals in one currency, in cash and in kind. All except {@code projectFunds} are operating funds.

@@ -125,7 +125,8 @@ public class InitiativeHealth {
                 facts.funding().totals().stream().map(Money::of).toList(),
                 MovedDate.find(facts).stream()
                         .filter(readable::contains)
-                        .map(it -> new Rescheduled(it.first(), it.due(), it.grounds(), texts.of(it), it.url()))
+                        .map(it -> new Rescheduled(
+                                texts.nameOf(it), it.first(), it.due(), it.grounds(), texts.of(it), it.url()))
                         .toList());
     }
 

@@ -16,6 +16,7 @@ import org.springframework.context.MessageSourceResolvable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.stereotype.Component;
+import org.springframework.util.StringUtils;
 
 /** Writes status lines in the reader's language. */
 @Component
@@ -42,6 +43,10 @@ class StatusTexts {
 
     String of(StatusLine line) {
         return of(line.key(), line.arguments());
+    }
+
+    String nameOf(MovedDate moved) {
+        return StringUtils.capitalize(of("report.moved." + moved.kind(), List.of(moved.name())));
     }
 
     String of(String key, List<Object> values) {

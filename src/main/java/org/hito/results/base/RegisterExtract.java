@@ -82,6 +82,10 @@ public record RegisterExtract(
     /** A number of firms as a fraction of the base, or null if the base is empty. */
     @Nullable
     BigDecimal shareOf(int some) {
+        return share(some, firms);
+    }
+
+    static @Nullable BigDecimal share(int some, int firms) {
         return firms == 0 ? null : BigDecimal.valueOf(some).divide(BigDecimal.valueOf(firms), 6, RoundingMode.HALF_UP);
     }
 }

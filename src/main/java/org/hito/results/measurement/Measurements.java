@@ -73,6 +73,18 @@ public class Measurements {
                 .list();
     }
 
+    /** The measurements of these indicators up to a day, by indicator and oldest first. */
+    public Map<UUID, List<Measurement>> until(Collection<UUID> indicators, LocalDate day) {
+        return jdbc
+                .sql("SELECT its.* FROM unnest(CAST(? AS uuid[])) i (id) CROSS JOIN LATERAL (" + COUNTING
+                        + " WHERE m.indicator = i.id AND m.on_day <= ? OFFSET 0) its ORDER BY its.series, its.on_day")
+                .params(indicators.toArray(UUID[]::new), day)
+                .query(ROW)
+                .list()
+                .stream()
+                .collect(Collectors.groupingBy(Measurement::indicator));
+    }
+
     /** The latest measurement of each of these indicators, by indicator. */
     public Map<UUID, Measurement> latest(Collection<UUID> indicators) {
         return latest(indicators, LocalDate.MAX);

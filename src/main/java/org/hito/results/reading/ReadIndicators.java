@@ -77,6 +77,26 @@ public class ReadIndicators {
                         .collect(groupingBy(it -> it.indicator().initiative())));
     }
 
+    /** The readings of several open initiatives on a day, with all measurements up to it. The caller checks who may read them. */
+    public Map<UUID, List<ReadIndicator>> until(Collection<UUID> initiatives, LocalDate day) {
+        List<Indicator> all = indicators.ofAll(initiatives);
+        if (all.isEmpty()) {
+            return Map.of();
+        }
+        Map<UUID, List<Measurement>> measured =
+                measurements.until(all.stream().map(Indicator::id).toList(), day);
+        Decisions.Table table = currentTable();
+        return all.stream()
+                .map(it -> read(it, measured.getOrDefault(it.id(), List.of()), table, day))
+                .collect(groupingBy(it -> it.indicator().initiative()));
+    }
+
+    private Decisions.Table currentTable() {
+        return ReadOnce.read(new CurrentTable(), () -> decisions.latest(DECISION));
+    }
+
+    private record CurrentTable() {}
+
     /** The readings of these indicators, each with only its latest measurement. The caller checks who may read them. */
     Map<UUID, ReadIndicator> latestById(Collection<UUID> ids) {
         List<Indicator> all = indicators.withIds(ids);
@@ -94,7 +114,7 @@ public class ReadIndicators {
         }
         Map<UUID, Measurement> latest =
                 measurements.latest(all.stream().map(Indicator::id).toList());
-        Decisions.Table table = decisions.latest(DECISION);
+        Decisions.Table table = currentTable();
         return all.stream()
                 .map(it ->
                         read(it, Stream.ofNullable(latest.get(it.id())).toList(), table, ended.get(it.initiative())));

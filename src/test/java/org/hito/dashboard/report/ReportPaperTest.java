@@ -13,8 +13,7 @@ import java.util.stream.Stream;
 import org.apache.pdfbox.Loader;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
-import org.hito.dashboard.report.ReportPaper.Cell;
-import org.hito.dashboard.report.ReportPaper.Table;
+import org.hito.dashboard.report.ReportTable.Cell;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
 import org.hito.testing.HitoTest;
@@ -35,7 +34,7 @@ class ReportPaperTest {
 
     @Test
     void aLongTableRepeatsItsHeadingsOnEveryPage() throws IOException {
-        Table table = new Table(
+        ReportTable table = new ReportTable(
                 "Lista",
                 cells("Iniciativa", "Fase"),
                 Collections.nCopies(90, cells("Cluster de nombre largo", "Movilización")),
@@ -59,7 +58,7 @@ class ReportPaperTest {
 
     @Test
     void aLongWordInANameLeavesEveryColumnOnThePage() throws IOException {
-        Table table = new Table(
+        ReportTable table = new ReportTable(
                 "Lista",
                 cells("Iniciativa", "Fase", "Responsable"),
                 List.of(cells("Cluster " + "W".repeat(150), "Movilización", "Ana & Luis")),
@@ -68,18 +67,32 @@ class ReportPaperTest {
         assertThat(PdfText.withinPages(print(table))).contains("Responsable", "Movilización", "Luis");
     }
 
-    private byte[] print(Table table) {
+    @Test
+    void noLengthOfTextLeavesTheLastPageNearlyEmpty() throws IOException {
+        for (int rows : List.of(38, 41, 44, 47, 50, 53, 56, 92, 98)) {
+            byte[] paper = print(
+                    new ReportTable("Lista", cells("Iniciativa"), Collections.nCopies(rows, cells("Cluster")), ""));
+
+            assertThat(PageFill.of(paper)).as("%d rows", rows).isNotEmpty().allMatch(it -> it > PageFill.NEARLY_EMPTY);
+        }
+    }
+
+    private byte[] print(ReportTable table) {
         Map<String, Object> values = Map.of(
-                "language", "es",
-                "title", "Informe",
-                "period", "Febrero",
-                "colour", "#0b5c62",
-                "owner", "Cámara de Prueba",
-                "logo", LOGO,
-                "frontTitle", "Resumen",
-                "front", List.of(table),
-                "bars", List.of(),
-                "parts", List.of());
+                "language",
+                "es",
+                "title",
+                "Informe",
+                "period",
+                "Febrero",
+                "colour",
+                "#0b5c62",
+                "owner",
+                "Cámara de Prueba",
+                "logo",
+                LOGO,
+                "parts",
+                List.of(PaperPart.of("Resumen", List.of(), "", List.of(table))));
 
         return printer.print(new PdfSheet(
                 "report/report-paper", values, Locale.forLanguageTag("es"), UUID.randomUUID(), Instant.EPOCH));

@@ -8,11 +8,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Objects;
 import org.hito.dashboard.goal.GoalProgress;
 import org.hito.dashboard.goal.GoalReport;
-import org.hito.dashboard.report.Chapter;
 import org.hito.dashboard.report.GatherReport;
+import org.hito.dashboard.report.Report;
 import org.hito.dashboard.report.ReportPaper;
+import org.hito.dashboard.report.ReportPeriod;
 import org.hito.dashboard.report.ReportProgress;
 import org.hito.dashboard.report.ReportWorkbook;
 import org.hito.initiative.InitiativeList.Filter;
@@ -29,10 +31,11 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
+import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The report on what the filters of the cockpit find, for a period: the last month where none is asked for. */
+/** Serves the report on the filtered initiatives as a PDF or a workbook. */
 @Controller
 class ReportDownload {
 
@@ -68,7 +71,9 @@ class ReportDownload {
     @ExpensiveExport
     @Operation(
             summary = "Download the portfolio report as a PDF or a workbook",
-            description = "The default period is the last month.")
+            description =
+                    AchievementApi.PERIOD
+                            + " `from` and `to` select only the decisions: by default those of the chosen period, or else of the last month.")
     @ApiResponse(
             responseCode = "200",
             description = "The report in the requested format",
@@ -84,23 +89,29 @@ class ReportDownload {
             @RequestParam(defaultValue = "false") boolean late,
             @RequestParam(defaultValue = "false") boolean mine,
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
-            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to)
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to,
+            @RequestParam(required = false) @Nullable String period,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
+                    LocalDate periodFrom,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate periodTo)
             throws IOException {
         if (!format.equals("pdf") && !format.equals("xlsx")) {
             throw new BadInput("problem.bad-choice", "format", "pdf, xlsx");
         }
-        LocalDate last = to == null ? calendar.today() : to;
-        LocalDate first = from == null ? last.minusMonths(1) : from;
+        ReportPeriod covered = ReportPeriod.of(period, periodFrom, periodTo, calendar.today());
+        boolean chosen = StringUtils.hasText(period) || periodFrom != null;
+        LocalDate last = Objects.requireNonNullElse(to, covered.to());
+        LocalDate first = Objects.requireNonNullElseGet(from, () -> chosen ? covered.from() : last.minusMonths(1));
         if (first.isAfter(last)) {
             throw new BadInput("problem.days-backwards", moments.day(first), moments.day(last));
         }
         Filter filter = new Filter(status, phase, q, late, mine);
         boolean pdf = format.equals("pdf");
-        int year = calendar.today().getYear();
-        List<Chapter> chapters = gather.of(filter, first, last, year);
-        List<GoalProgress> goals = goalReport.of(
-                chapters.stream().map(it -> it.line().initiative().id()).toList());
-        byte[] report = pdf ? paper.print(chapters, goals, first, last, year) : workbook(chapters, goals, year);
+        Report content = gather.of(filter, covered, new ReportPeriod("", first, last));
+        List<GoalProgress> goals = goalReport.of(content.chapters().stream()
+                .map(it -> it.line().initiative().id())
+                .toList());
+        byte[] report = pdf ? paper.print(content, goals) : workbook(content, goals);
         progress.end();
         return file("hito-" + last + "." + format, pdf ? MediaType.APPLICATION_PDF : XLSX, report);
     }
@@ -134,9 +145,9 @@ class ReportDownload {
                 .body(report);
     }
 
-    private byte[] workbook(List<Chapter> chapters, List<GoalProgress> goals, int year) throws IOException {
+    private byte[] workbook(Report report, List<GoalProgress> goals) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        workbook.write(chapters, goals, year, bytes);
+        workbook.write(report, goals, bytes);
         return bytes.toByteArray();
     }
 }

@@ -1,12 +1,28 @@
 package org.hito.dashboard.report.web;
 
+import jakarta.servlet.http.HttpServletResponse;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.hito.dashboard.cockpit.Cockpit;
 import org.hito.dashboard.goal.GoalReport;
 import org.hito.dashboard.report.GatherReport;
+import org.hito.dashboard.report.IndicatorFigures;
+import org.hito.dashboard.report.PeriodChoices;
+import org.hito.dashboard.report.ReportAchievements;
+import org.hito.dashboard.report.ReportPeriod;
 import org.hito.initiative.InitiativeList.Filter;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
+import org.hito.operation.commentary.ReportComments;
+import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CommunityProfile;
 import org.jspecify.annotations.Nullable;
+import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -18,14 +34,34 @@ class SummaryPage {
 
     private static final int INITIATIVES = 25;
 
+    /** A summary of several initiatives shows the first two charts of each, up to this number. */
+    private static final int CHARTS = 4;
+
+    record InitiativeChart(ReportAchievements.Item initiative, IndicatorFigures.Figure figure) {}
+
     private final GatherReport gather;
     private final GoalReport goalReport;
+    private final PeriodChoices choices;
+    private final IndicatorFigures figures;
+    private final ReportComments comments;
     private final CommunityCalendar calendar;
+    private final CommunityProfile community;
 
-    SummaryPage(GatherReport gather, GoalReport goalReport, CommunityCalendar calendar) {
+    SummaryPage(
+            GatherReport gather,
+            GoalReport goalReport,
+            PeriodChoices choices,
+            IndicatorFigures figures,
+            ReportComments comments,
+            CommunityCalendar calendar,
+            CommunityProfile community) {
         this.gather = gather;
         this.goalReport = goalReport;
+        this.choices = choices;
+        this.figures = figures;
+        this.comments = comments;
         this.calendar = calendar;
+        this.community = community;
     }
 
     @GetMapping("/reports")
@@ -35,10 +71,31 @@ class SummaryPage {
             @RequestParam(required = false) @Nullable Phase phase,
             @RequestParam(defaultValue = "false") boolean late,
             @RequestParam(defaultValue = "false") boolean mine,
+            @RequestParam(required = false) @Nullable String period,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
+                    LocalDate periodFrom,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate periodTo,
+            HttpServletResponse response,
             Model model) {
         Filter filter = new Filter(status, phase, q, late, mine);
-        GatherReport.Preview preview =
-                gather.preview(filter, INITIATIVES, calendar.today().getYear());
+        ReportPeriod covered;
+        try {
+            covered = ReportPeriod.of(period, periodFrom, periodTo, calendar.today());
+        } catch (BadInput invalid) {
+            response.setStatus(invalid.status().value());
+            model.addAttribute("periodError", invalid);
+            covered = ReportPeriod.of(null, null, null, calendar.today());
+        }
+        GatherReport.Preview preview = gather.preview(filter, INITIATIVES, covered);
+        model.addAttribute("period", covered);
+        model.addAttribute("periods", choices.around(covered, calendar.today()));
+        model.addAttribute("periodFrom", Objects.requireNonNullElse(periodFrom, covered.from()));
+        model.addAttribute("periodTo", Objects.requireNonNullElse(periodTo, covered.to()));
+        model.addAttribute("periodQuery", covered.query());
+        model.addAttribute("achievements", preview.achievements());
+        model.addAttribute("charts", charts(preview));
+        model.addAttribute("hasLogo", !community.logo().isEmpty());
+        addComments(preview, model);
         model.addAttribute("filter", filter);
         model.addAttribute("filtered", !filter.equals(Filter.ALL));
         model.addAttribute("summary", preview.summary());
@@ -50,5 +107,33 @@ class SummaryPage {
         model.addAttribute("complete", preview.complete());
         model.addAttribute("today", calendar.today());
         return "report/summary";
+    }
+
+    private void addComments(GatherReport.Preview preview, Model model) {
+        List<ReportAchievements.Item> items = preview.achievements().initiatives();
+        Set<UUID> writable = comments.writable(
+                preview.summary().lines().stream().map(Cockpit.Line::initiative).toList());
+        model.addAttribute("writable", writable);
+        model.addAttribute(
+                "commented", items.stream().filter(it -> it.comment() != null).toList());
+        model.addAttribute(
+                "commentable",
+                items.stream().filter(it -> writable.contains(it.id())).toList());
+    }
+
+    private List<InitiativeChart> charts(GatherReport.Preview preview) {
+        List<ReportAchievements.Item> items = preview.achievements().initiatives();
+        if (items.size() == 1) {
+            return charts(preview, items.get(0)).toList();
+        }
+        return items.stream()
+                .flatMap(it -> charts(preview, it).limit(2))
+                .limit(CHARTS)
+                .toList();
+    }
+
+    private Stream<InitiativeChart> charts(GatherReport.Preview preview, ReportAchievements.Item item) {
+        return figures.of(preview.indicators().getOrDefault(item.id(), List.of())).stream()
+                .map(it -> new InitiativeChart(item, it));
     }
 }

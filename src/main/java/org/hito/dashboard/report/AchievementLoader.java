@@ -1,0 +1,66 @@
+package org.hito.dashboard.report;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hito.dashboard.Achievements;
+import org.hito.dashboard.report.ReportAchievements.Item;
+import org.hito.dashboard.report.ReportAchievements.Numbers;
+import org.hito.initiative.InitiativeList;
+import org.hito.operation.commentary.ReportComment;
+import org.hito.operation.commentary.ReportComments;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.results.base.BaseCoverage;
+import org.hito.results.base.BaseCoverage.Count;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Loads the achievements for the page, the PDF, the workbook and the API, with a fixed number of queries. */
+@Component
+public class AchievementLoader {
+
+    private final InitiativeList list;
+    private final Achievements achievements;
+    private final BaseCoverage coverage;
+    private final ReportComments comments;
+
+    AchievementLoader(InitiativeList list, Achievements achievements, BaseCoverage coverage, ReportComments comments) {
+        this.list = list;
+        this.achievements = achievements;
+        this.coverage = coverage;
+        this.comments = comments;
+    }
+
+    @Transactional(readOnly = true)
+    public ReportAchievements of(InitiativeList.Filter filter, ReportPeriod period) {
+        return of(
+                PageOf.all(after -> list.page(filter.forReport(), after, PageLimit.MAX))
+                        .filter(InitiativeList.Row::whole)
+                        .toList(),
+                period);
+    }
+
+    ReportAchievements of(List<InitiativeList.Row> initiatives, ReportPeriod period) {
+        List<UUID> ids = initiatives.stream().map(InitiativeList.Row::id).toList();
+        Achievements.Breakdown gains = achievements.of(ids, period.from(), period.to());
+        Map<Optional<UUID>, Count> bases = coverage.of(ids).stream()
+                .collect(Collectors.toMap(it -> Optional.ofNullable(it.initiative()), it -> it));
+        Map<UUID, ReportComment> commentOf = comments.latest(ids, period.from(), period.to());
+        List<Item> items = initiatives.stream()
+                .map(it -> new Item(
+                        it.id(),
+                        it.reference(),
+                        it.name(),
+                        Numbers.of(
+                                Objects.requireNonNull(gains.byInitiative().get(it.id())),
+                                bases.getOrDefault(Optional.of(it.id()), Count.NONE)),
+                        commentOf.get(it.id())))
+                .toList();
+        Numbers total = Numbers.of(gains.total(), bases.getOrDefault(Optional.<UUID>empty(), Count.NONE));
+        return new ReportAchievements(period.from(), period.to(), total, items, gains.fewSellers());
+    }
+}

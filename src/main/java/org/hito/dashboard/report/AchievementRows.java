@@ -1,0 +1,131 @@
+package org.hito.dashboard.report;
+
+import static org.hito.dashboard.report.ReportRows.row;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.hito.dashboard.Achievements;
+import org.hito.dashboard.report.ReportAchievements.Item;
+import org.hito.dashboard.report.ReportAchievements.Numbers;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Presents the achievements as headline numbers, and as a table whose columns add up. */
+@Component
+public class AchievementRows {
+
+    public record Headline(String value, String label) {}
+
+    /** The sales follow these columns, one for each currency. */
+    private static final List<String> COLUMNS =
+            List.of("initiative", "firms", "in-base", "base", "base-share", "served", "purchases");
+
+    private final ReportText text;
+
+    AchievementRows(ReportText text) {
+        this.text = text;
+    }
+
+    /** Only the numbers that are not zero. */
+    public List<Headline> headlines(Numbers numbers) {
+        List<Headline> all = new ArrayList<>();
+        numbers.sales()
+                .forEach((currency, amount) ->
+                        all.add(new Headline(text.format(amount), text.get("report.sales", currency))));
+        if (numbers.jointPurchases().signum() > 0) {
+            all.add(new Headline(text.format(numbers.jointPurchases()), text.heading("purchases")));
+        }
+        if (numbers.firmsServed() > 0) {
+            all.add(new Headline(text.format(numbers.firmsServed()), text.heading("served")));
+        }
+        if (numbers.baseShare() != null) {
+            all.add(new Headline(
+                    text.get("report.percent", text.format(percent(numbers))),
+                    text.get(
+                            "report.base",
+                            text.format(numbers.participantsInBase()),
+                            text.format(numbers.baseFirms()))));
+        }
+        return all;
+    }
+
+    /** Says why numbers are missing; empty if none is. */
+    public String note(Numbers numbers) {
+        if (numbers.salesWithheld()) {
+            return text.get("report.sales.withheld", Achievements.MIN_SELLERS);
+        }
+        return headlines(numbers).isEmpty() ? text.get("report.achievements.none") : "";
+    }
+
+    /** Empty if the table would only repeat the headline numbers. */
+    public Optional<ReportTable> table(ReportAchievements achievements) {
+        if (achievements.initiatives().size() < 2
+                || headlines(achievements.total()).isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(text.tableWithHeadings(
+                        text.get("report.achievements.each"), headings(achievements), rows(achievements), "")
+                .withTotal());
+    }
+
+    List<String> headings(ReportAchievements achievements) {
+        return Stream.concat(
+                        COLUMNS.stream().map(text::heading),
+                        achievements.total().sales().keySet().stream().map(it -> text.get("report.sales", it)))
+                .toList();
+    }
+
+    /** A row before the total subtracts the firms that several initiatives have counted. */
+    List<List<Object>> rows(ReportAchievements achievements) {
+        Set<String> currencies = achievements.total().sales().keySet();
+        List<List<Object>> rows = new ArrayList<>();
+        achievements.initiatives().forEach(it -> rows.add(cells(it.name(), it.numbers(), currencies)));
+        Numbers repeated = new Numbers(
+                Map.of(),
+                false,
+                BigDecimal.ZERO,
+                overlap(achievements, Numbers::firmsServed),
+                overlap(achievements, Numbers::participants),
+                overlap(achievements, Numbers::participantsInBase),
+                overlap(achievements, Numbers::baseFirms),
+                null);
+        if (repeated.firmsServed() + repeated.participants() + repeated.baseFirms() < 0) {
+            rows.add(cells(text.get("report.repeated"), repeated, currencies));
+        }
+        rows.add(cells(text.get("report.total"), achievements.total(), currencies));
+        return rows;
+    }
+
+    private static int overlap(ReportAchievements achievements, ToIntFunction<Numbers> count) {
+        return count.applyAsInt(achievements.total())
+                - achievements.initiatives().stream()
+                        .map(Item::numbers)
+                        .mapToInt(count)
+                        .sum();
+    }
+
+    private static List<Object> cells(String name, Numbers numbers, Set<String> currencies) {
+        boolean hasBase = numbers.baseFirms() != 0;
+        List<Object> cells = new ArrayList<>(row(
+                name,
+                numbers.participants(),
+                hasBase ? numbers.participantsInBase() : null,
+                hasBase ? numbers.baseFirms() : null,
+                percent(numbers),
+                numbers.firmsServed(),
+                numbers.jointPurchases().signum() == 0 ? null : numbers.jointPurchases()));
+        currencies.forEach(it -> cells.addAll(row(numbers.sales().get(it))));
+        return cells;
+    }
+
+    private static @Nullable BigDecimal percent(Numbers numbers) {
+        BigDecimal share = numbers.baseShare();
+        return share == null ? null : share.movePointRight(2);
+    }
+}

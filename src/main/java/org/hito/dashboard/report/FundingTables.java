@@ -1,0 +1,83 @@
+package org.hito.dashboard.report;
+
+import static org.hito.dashboard.report.ReportRows.row;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.hito.dashboard.cockpit.Cockpit;
+import org.hito.dashboard.status.Health.Money;
+import org.springframework.stereotype.Component;
+
+/** The money tables of the executive summary. A reader can check every total from the numbers in its table. */
+@Component
+public class FundingTables {
+
+    private static final List<String> COVERAGE =
+            List.of("initiative", "funding.year.budget", "funded", "health.money.gap", "coverage");
+
+    private final ReportText text;
+
+    FundingTables(ReportText text) {
+        this.text = text;
+    }
+
+    /** One table for each currency, in which the budget is the funded part plus the gap. */
+    public List<ReportTable> coverage(ExecutiveSummary summary) {
+        return summary.yearTotals().stream()
+                .filter(FundingTables::hasBudget)
+                .map(it -> coverage(summary, it))
+                .toList();
+    }
+
+    private ReportTable coverage(ExecutiveSummary summary, Money total) {
+        List<List<Object>> rows = new ArrayList<>();
+        for (Cockpit.Line line : summary.lines()) {
+            summary.fundsOf(line).money().stream()
+                    .filter(it -> hasBudget(it) && it.currency().equals(total.currency()))
+                    .forEach(it -> rows.add(coverageRow(line.initiative().name(), it)));
+        }
+        if (rows.size() > 1) {
+            rows.add(coverageRow(text.get("report.total"), total));
+        }
+        return text.table(
+                        text.get("report.funding", String.valueOf(summary.year()), total.currency()),
+                        COVERAGE,
+                        rows,
+                        "")
+                .withTotal();
+    }
+
+    /** The surplus follows the pledges, so that need − pledges + surplus = gap. */
+    ReportTable totals(String title, ReportSection section, List<Money> totals) {
+        List<String> columns = new ArrayList<>(section.columns());
+        int position = columns.indexOf("health.money.pledged") + 1;
+        columns.add(position, "surplus");
+        List<List<Object>> rows = ReportRows.rows(totals, money -> {
+            List<Object> cells = new ArrayList<>(ReportRows.money(money));
+            BigDecimal surplus = surplus(money);
+            cells.add(position, surplus.signum() == 0 ? ReportRows.BLANK : surplus);
+            return cells;
+        });
+        return text.table(title, columns, rows, "");
+    }
+
+    /** The pledges that exceed the budget of their own initiative, and so fill no gap. */
+    public BigDecimal surplus(Money total) {
+        return total.needed() == null
+                ? BigDecimal.ZERO
+                : total.pledged().add(total.gap()).subtract(total.needed());
+    }
+
+    private static boolean hasBudget(Money money) {
+        return money.needed() != null && money.needed().signum() > 0;
+    }
+
+    private static List<Object> coverageRow(String name, Money money) {
+        BigDecimal budget = Objects.requireNonNull(money.needed());
+        BigDecimal funded = budget.subtract(money.gap());
+        return row(name, budget, funded, money.gap(), funded.movePointRight(2).divide(budget, 0, RoundingMode.HALF_UP));
+    }
+}

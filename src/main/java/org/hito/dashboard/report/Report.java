@@ -1,0 +1,16 @@
+package org.hito.dashboard.report;
+
+import java.util.List;
+
+/**
+ * The content of the PDF and the workbook.
+ *
+ * @param decisions the days whose decisions are listed
+ */
+public record Report(
+        ReportPeriod period, ReportPeriod decisions, List<Chapter> chapters, ReportAchievements achievements) {
+
+    ExecutiveSummary summary() {
+        return ExecutiveSummary.of(chapters, period.year());
+    }
+}

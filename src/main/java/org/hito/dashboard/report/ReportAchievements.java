@@ -1,0 +1,56 @@
+package org.hito.dashboard.report;
+
+import io.swagger.v3.oas.annotations.media.Schema;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.dashboard.Achievements;
+import org.hito.operation.commentary.ReportComment;
+import org.hito.results.base.BaseCoverage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The achievements of a period, with the directors' comments.
+ *
+ * @param total counts each firm once, however many initiatives it is in
+ * @param fewSellers whether a total of sales covers fewer than five firms. Only the team and auditors get such a total
+ */
+public record ReportAchievements(
+        LocalDate from, LocalDate to, Numbers total, List<Item> initiatives, boolean fewSellers) {
+
+    @Schema(name = "InitiativeAchievements")
+    public record Item(UUID id, String reference, String name, Numbers numbers, @Nullable ReportComment comment) {}
+
+    /**
+     * @param sales by currency, without those that are withheld from the reader
+     * @param jointPurchases in Colombian pesos
+     * @param participants the firms that take part today
+     * @param baseFirms the size of the business base; zero without an extract of the mercantile register
+     * @param baseShare {@code participantsInBase} divided by {@code baseFirms}, from 0 to 1
+     */
+    @Schema(name = "AchievementNumbers")
+    public record Numbers(
+            Map<String, BigDecimal> sales,
+            boolean salesWithheld,
+            BigDecimal jointPurchases,
+            int firmsServed,
+            int participants,
+            int participantsInBase,
+            int baseFirms,
+            @Nullable BigDecimal baseShare) {
+
+        static Numbers of(Achievements.Totals totals, BaseCoverage.Count base) {
+            return new Numbers(
+                    totals.sales(),
+                    totals.salesWithheld(),
+                    totals.jointPurchases(),
+                    totals.firmsServed(),
+                    base.participants(),
+                    base.participating(),
+                    base.firms(),
+                    base.share());
+        }
+    }
+}

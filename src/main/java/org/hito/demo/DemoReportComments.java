@@ -1,0 +1,38 @@
+package org.hito.demo;
+
+import java.time.LocalDate;
+import java.util.List;
+import org.hito.demo.DatedActs.Act;
+import org.hito.workflow.task.FormCommands;
+import org.springframework.context.annotation.Profile;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The director comments on an initiative for the management report. */
+@Component
+@Profile("demo")
+class DemoReportComments implements DemoFeature {
+
+    record Sample(String initiative, ObjectNode comment) {}
+
+    private final DemoTexts texts;
+    private final DemoInitiatives initiatives;
+    private final FormCommands commands;
+
+    DemoReportComments(DemoTexts texts, DemoInitiatives initiatives, FormCommands commands) {
+        this.texts = texts;
+        this.initiatives = initiatives;
+        this.commands = commands;
+    }
+
+    @Override
+    public List<Act> acts(LocalDate today) {
+        Sample sample = texts.read("report-comment.json", today, Sample.class);
+        LocalDate day = today.minusDays(3);
+        ObjectNode comment = sample.comment().put("day", day.toString());
+        return List.of(new Act(
+                "director",
+                day,
+                () -> commands.submit("write-report-comment", initiatives.named(sample.initiative()), comment)));
+    }
+}

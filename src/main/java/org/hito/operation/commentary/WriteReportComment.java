@@ -1,0 +1,57 @@
+package org.hito.operation.commentary;
+
+import java.util.Map;
+import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
+import org.hito.command.Target;
+import org.hito.initiative.Initiative;
+import org.hito.platform.CommunityCalendar;
+import org.hito.register.AddRecord;
+import org.hito.register.Register;
+import org.hito.workflow.task.CommandForm;
+import org.hito.workflow.task.FormInput;
+import org.hito.workflow.task.TaskForms;
+import org.springframework.http.HttpStatus;
+import tools.jackson.databind.node.ObjectNode;
+
+/** The director writes a comment, and returns to a report that shows it. */
+@CommandRoute(
+        name = "write-report-comment",
+        summary = "Write the director's comment for the management report",
+        page = "/initiatives/{id}/report-comments/new",
+        api = "POST /api/initiatives/{id}/report-comments",
+        status = HttpStatus.CREATED,
+        back = "/reports",
+        notice = "report-comments.written")
+@CommandForm(title = "report-comments.write")
+public class WriteReportComment extends AddRecord<Initiative, ReportComment> {
+
+    private final CommunityCalendar calendar;
+
+    WriteReportComment(Register<ReportComment> comments, CommunityCalendar calendar) {
+        super(comments, initiative -> Map.of("initiative", initiative.id()));
+        this.calendar = calendar;
+    }
+
+    /** The report links here with the last day of its period. */
+    @Override
+    public TaskForms.Handed preselect(TaskForms.Handed form, Initiative initiative, Target target) {
+        String day = target.parameter("cutOff");
+        return day == null || !day.matches("\\d{4}-\\d{2}-\\d{2}")
+                ? form
+                : form.about(day, form.initial().deepCopy().put("day", day));
+    }
+
+    @Override
+    protected void complete(ObjectNode columns, Initiative initiative, FormInput input) {
+        columns.put("written_on", calendar.today().toString());
+    }
+
+    @Override
+    public Redirect redirect(Initiative initiative, ReportComment comment, Redirect standard) {
+        String period = comment.day().equals(calendar.today())
+                ? ""
+                : "&periodFrom=" + comment.day().withDayOfYear(1) + "&periodTo=" + comment.day();
+        return standard.to("/reports?q=" + initiative.reference() + period);
+    }
+}
