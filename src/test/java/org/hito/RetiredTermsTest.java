@@ -17,8 +17,10 @@ import org.junit.jupiter.api.Test;
 class RetiredTermsTest {
 
     private static final Pattern SPANISH =
-            terms("compuertas?|bandeja|asientos?|papeles|historias?|rumbo|indicios?|encuentros?");
-    private static final Pattern ENGLISH = terms("inbox|trail|clues?|encounters?|gates by two|mend");
+            terms("compuertas?|bandeja|asientos?|papeles|historias?|rumbo|indicios?|encuentros?"
+                    + "|anclas?|gastado|registro de actores|hito (M[1-4]|I+|IV)");
+    private static final Pattern ENGLISH =
+            terms("inbox|trail|clues?|encounters?|gates by two|mend|actor register|milestone (M[1-4]|I+|IV)");
 
     /** These keys recognise imported headings and stored text, so they keep the earlier wording. */
     private static final Pattern ALIAS = Pattern.compile(".*\\.(also|earlier)");
