@@ -12,6 +12,7 @@ import "./file-size.js";
 import "./frame.js";
 import "./grid.js";
 import "./list.js";
+import "./mentions.js";
 import "./names.js";
 import "./page-parts.js";
 import "./passkey.js";

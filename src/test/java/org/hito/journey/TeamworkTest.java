@@ -2,14 +2,18 @@ package org.hito.journey;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.hito.testing.SendsTwice;
 import org.hito.workflow.teamwork.AddComment;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.mock.web.MockMultipartFile;
 import org.springframework.test.web.servlet.MockMvc;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import tools.jackson.databind.JsonNode;
@@ -126,6 +130,55 @@ class TeamworkTest extends ProjectJourney {
     }
 
     @Test
+    void aCommentIsWrittenOnTheRecordsPageAndOnlyTheTeamAndAuditorsOpenItsFile() throws Exception {
+        String todo = assign("Cotizar");
+        String secretary = as.view("secretary").displayName();
+        assertThat(page("director", todo)).contains("action=\"/comments" + todo, "value=\"" + todo + "\"", secretary);
+
+        var response = attach(todo, "Para @" + secretary, "cotizacion-tarima.pdf");
+
+        assertThat(response.getRedirectedUrl()).isEqualTo(todo + "#team-comments");
+        assertThat(notified("/comments" + todo)).containsExactly("secretary");
+        assertThat(page("auditor", todo)).contains("cotizacion-tarima.pdf").doesNotContain("comment-form");
+        String file = "/api/documents/" + client.get("director", "/api/comments" + todo).body().at("/items/0/files/0").asString();
+        client.get("secretary", file).must(200);
+        client.get("auditor", file).must(200);
+        client.get("council1", file).must(404);
+        assertThat(client.get("council1", "/api/initiatives/" + initiative + "/history").must(200).raw().body()).doesNotContain("cotizacion-tarima");
+    }
+
+    @Test
+    void aRejectedFileKeepsTheTextAndARejectedTextKeepsTheFile() throws Exception {
+        String todo = assign("Cotizar");
+
+        assertThat(attach(todo, "Va la oferta", "oferta.exe").getContentAsString()).contains("Va la oferta", "#comment-files");
+        assertThat(attach(todo, " ", "oferta.pdf").getContentAsString()).contains("oferta.pdf", "name=\"files\"");
+        client.post("director", "/api/comments" + todo, Map.of("text", "Hola", "files", List.of(initiative))).must(422);
+        assertThat(client.get("director", "/api/comments" + todo).body().path("items")).isEmpty();
+    }
+
+    @Test
+    void aRepeatingTodoHasOneSuccessorUntilItIsStopped() {
+        int year = LocalDate.parse(today()).getYear() + 1;
+        String first = assign("Boletín");
+        repeat(first, year + "-03-31", "MONTHLY");
+        // A client that does not know the field leaves the recurrence unchanged.
+        client.post("director", "/api" + first + "/edit", form("Boletín mensual", "professional", year + "-03-31")).must(200);
+
+        for (String step : List.of("/complete", "/reopen", "/complete")) {
+            client.ask("professional", "POST", "/api" + first + step).must(200);
+        }
+        String second = onlyOpenTodo(year + "-04-30");
+        assertThat(page("professional", second)).contains("Cada mes");
+        client.ask("professional", "POST", "/api" + second + "/complete").must(200);
+        String third = onlyOpenTodo(year + "-05-31");
+        repeat(third, year + "-05-31", "NEVER");
+        client.ask("professional", "POST", "/api" + third + "/complete").must(200);
+
+        assertThat(client.get("director", todos()).body().path("items")).isEmpty();
+    }
+
+    @Test
     void aSavedViewIsPersonalAndIsReplacedByName() {
         String person = "views" + initiative.substring(0, 8);
         client.post(person, "/api/inbox/views", Map.of("name", "Cobros", "type", "PLEDGE"))
@@ -144,6 +197,23 @@ class TeamworkTest extends ProjectJourney {
         client.ask("director", "DELETE", "/api/inbox/views/" + id).must(404);
         client.ask(person, "DELETE", "/api/inbox/views/" + id).must(204);
         assertThat(client.get(person, "/api/inbox/views").body().path("items")).isEmpty();
+    }
+
+    private MockHttpServletResponse attach(String subject, String text, String fileName) throws Exception {
+        return mvc.perform(MockMvcRequestBuilders.multipart("/comments" + subject).file(new MockMultipartFile("attachment", fileName, null, ApiClient.PDF))
+                .param("text", text).param("back", subject).with(as.visitor("director"))).andReturn().getResponse();
+    }
+
+    private void repeat(String todo, String due, String repeats) {
+        UUID assignee = as.view("professional").id();
+        Map<String, Object> data = Map.of("title", "Boletín", "assignee", assignee, "due", due, "repeats", repeats);
+        client.post("director", "/api" + todo + "/edit", Map.of("data", data)).must(200);
+    }
+
+    private String onlyOpenTodo(String due) {
+        JsonNode open = client.get("director", todos()).body().path("items");
+        assertThat(open.findValuesAsString("due")).containsExactly(due);
+        return "/todos/" + open.get(0).path("id").asString();
     }
 
     private String todos() {

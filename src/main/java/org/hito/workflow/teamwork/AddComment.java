@@ -4,15 +4,18 @@ import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.media.Schema.RequiredMode;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.hito.audit.Trail;
 import org.hito.command.CommandRoute;
 import org.hito.command.InputCheck;
 import org.hito.command.InputCommand;
+import org.hito.document.DocumentView;
+import org.hito.document.Documents;
 import org.hito.form.FieldError;
-import org.hito.identity.PersonView;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
@@ -29,22 +32,29 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
 
     public static final int MAX_LENGTH = 2_000;
 
-    /** @param mentions usernames of team members, in addition to those that follow an at sign in the text */
+    private static final int MAX_FILES = 10;
+
+    /**
+     * @param mentions usernames of team members, in addition to those that follow an at sign in the text
+     * @param files ids of documents of the initiative
+     */
     public record TeamCommentInput(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String text, @Nullable List<String> mentions) {}
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String text, @Nullable List<String> mentions, @Nullable List<String> files) {}
 
     private final TeamCommentTable table;
     private final Colleagues colleagues;
     private final Trail trail;
     private final CurrentActor actor;
     private final Clock clock;
+    private final Documents documents;
 
-    AddComment(TeamCommentTable table, Colleagues colleagues, Trail trail, CurrentActor actor, Clock clock) {
+    AddComment(TeamCommentTable table, Colleagues colleagues, Trail trail, CurrentActor actor, Clock clock, Documents documents) {
         this.table = table;
         this.colleagues = colleagues;
         this.trail = trail;
         this.actor = actor;
         this.clock = clock;
+        this.documents = documents;
     }
 
     @Override
@@ -56,25 +66,35 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
     public TeamComment execute(CommentSubject subject, TeamCommentInput input, InputCheck check) {
         String text = check.text("text", input.text(), MAX_LENGTH);
         List<String> chosen = Objects.requireNonNullElse(input.mentions(), List.of());
-        List<PersonView> team = colleagues.of(subject.initiative());
-        if (!team.stream().map(PersonView::username).toList().containsAll(chosen)) {
+        List<Colleague> team = colleagues.mentionable(subject.initiative());
+        if (!team.stream().map(Colleague::username).toList().containsAll(chosen)) {
             check.add(FieldError.of("mentions", "option"));
         }
+        Map<String, String> evidence = evidence(subject, Objects.requireNonNullElse(input.files(), List.of()), check);
         check.validate();
+        Set<Colleague> named = Mentions.in(text, team);
         List<UUID> mentioned = team.stream()
-                .filter(it -> chosen.contains(it.username()) || mentions(text, it.username()))
-                .map(PersonView::id)
+                .filter(it -> chosen.contains(it.username()) || named.contains(it))
+                .map(Colleague::id)
                 .toList();
-        TeamComment comment = table.add(subject, text, mentioned, actor.person(), clock.instant());
-        trail.record(TeamworkRecords.COMMENTS.entry(TeamworkRecords.COMMENTED, comment));
+        TeamComment comment = table.add(subject, text, mentioned, List.copyOf(evidence.keySet()), actor.person(), clock.instant());
+        trail.record(TeamworkRecords.COMMENTS.entry(TeamworkRecords.COMMENTED, comment).evidence(evidence));
         colleagues.send("comment.mentioned", subject.initiative(), mentioned, subject.title(), subject.thread());
         return comment;
     }
 
-    /** Neither an email address nor a longer username counts. */
-    private static boolean mentions(String text, String username) {
-        return Pattern.compile("(?iU)(?<!\\w)@" + Pattern.quote(username) + "(?![.@-]?\\w)")
-                .matcher(text)
-                .find();
+    /** The hashes of the attached files, by id. */
+    private Map<String, String> evidence(CommentSubject subject, List<String> files, InputCheck check) {
+        if (files.size() > MAX_FILES) {
+            check.add(new FieldError("files", "max", Map.of("kind", "files", "limit", MAX_FILES, "actual", files.size())));
+            return Map.of();
+        }
+        Map<String, String> hashes = documents.views(subject.initiative(), files).stream()
+                .filter(it -> !it.withdrawn())
+                .collect(Collectors.toMap(it -> it.id().toString(), DocumentView::sha256));
+        if (!hashes.keySet().containsAll(files)) {
+            check.add(FieldError.of("files", "document"));
+        }
+        return hashes;
     }
 }

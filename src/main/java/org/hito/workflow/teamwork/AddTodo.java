@@ -1,7 +1,8 @@
 package org.hito.workflow.teamwork;
 
+import java.util.Objects;
 import java.util.Set;
-import org.hito.audit.Trail;
+import java.util.UUID;
 import org.hito.command.CommandRoute;
 import org.hito.initiative.Initiative;
 import org.hito.platform.CommunityCalendar;
@@ -26,25 +27,17 @@ import org.springframework.http.HttpStatus;
 public class AddTodo implements FormCommand<Initiative, Todo> {
 
     private final Todos todos;
-    private final TodoTable table;
     private final Colleagues colleagues;
-    private final Trail trail;
     private final CurrentActor actor;
     private final CommunityCalendar calendar;
+    private final TodoWriter writer;
 
-    AddTodo(
-            Todos todos,
-            TodoTable table,
-            Colleagues colleagues,
-            Trail trail,
-            CurrentActor actor,
-            CommunityCalendar calendar) {
+    AddTodo(Todos todos, Colleagues colleagues, CurrentActor actor, CommunityCalendar calendar, TodoWriter writer) {
         this.todos = todos;
-        this.table = table;
         this.colleagues = colleagues;
-        this.trail = trail;
         this.actor = actor;
         this.calendar = calendar;
+        this.writer = writer;
     }
 
     @Override
@@ -60,8 +53,7 @@ public class AddTodo implements FormCommand<Initiative, Todo> {
     @Override
     public Todo execute(Initiative initiative, FormInput input) {
         AddTodoForm form = input.validate(AddTodoForm.class, answers -> answers.notBefore("due", calendar.today()));
-        Todo todo = table.add(initiative.id(), form, actor.person());
-        trail.record(TeamworkRecords.TODOS.entry(TeamworkRecords.ADDED, todo));
+        Todo todo = writer.add(new NewTodo(initiative.id(), form.title(), Objects.requireNonNullElse(form.details(), ""), UUID.fromString(form.assignee()), new Recurrence.Occurrence(form.due(), null), Recurrence.ofOption(form.repeats()), null, actor.person()));
         colleagues.send("todo.assigned", todo.initiative(), Set.of(todo.assignee()), todo.title(), todo.path());
         return todo;
     }

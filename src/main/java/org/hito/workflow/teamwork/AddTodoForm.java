@@ -4,4 +4,4 @@ import java.time.LocalDate;
 import org.jspecify.annotations.Nullable;
 
 /** The answers to {@code add-todo.form}. */
-record AddTodoForm(String title, String assignee, LocalDate due, @Nullable String details) {}
+record AddTodoForm(String title, String assignee, LocalDate due, @Nullable String details, @Nullable String repeats) {}

@@ -16,8 +16,10 @@ import org.hito.initiative.Team;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
+import org.hito.platform.Rows;
 import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** The team of an initiative, as the people who can get a to-do or be mentioned. */
@@ -30,20 +32,16 @@ public class Colleagues {
     private final Notices notices;
     private final ApplicationEventPublisher events;
     private final CurrentActor actor;
+    private final JdbcClient jdbc;
 
-    Colleagues(
-            Team team,
-            Initiatives initiatives,
-            People people,
-            Notices notices,
-            ApplicationEventPublisher events,
-            CurrentActor actor) {
+    Colleagues(Team team, Initiatives initiatives, People people, Notices notices, ApplicationEventPublisher events, CurrentActor actor, JdbcClient jdbc) {
         this.team = team;
         this.initiatives = initiatives;
         this.people = people;
         this.notices = notices;
         this.events = events;
         this.actor = actor;
+        this.jdbc = jdbc;
     }
 
     /** Members who can sign in, by name. The current user is included. */
@@ -52,6 +50,16 @@ public class Colleagues {
                 .filter(PersonView::enabled)
                 .sorted(Comparator.comparing(PersonView::displayName))
                 .toList();
+    }
+
+    /** The names of the same people in one statement, because every page with a comment form needs them. */
+    List<Colleague> mentionable(UUID initiative) {
+        return jdbc.sql(
+                        """
+                        SELECT DISTINCT p.id, p.username, p.display_name FROM %s m JOIN person_view p ON p.id = m.person
+                        WHERE m.initiative = ? AND m.role <> 'SERVICE_ACCOUNT' AND p.enabled ORDER BY p.display_name
+                        """.formatted(Team.TODAY))
+                .param(initiative).query(Rows.of(Colleague.class)).list();
     }
 
     boolean mayRead(UUID initiative) {

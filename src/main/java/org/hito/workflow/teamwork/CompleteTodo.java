@@ -4,10 +4,11 @@ import java.util.Set;
 import org.hito.audit.Trail;
 import org.hito.command.ButtonCommand;
 import org.hito.command.CommandRoute;
+import org.hito.command.Redirect;
 import org.hito.platform.Permission;
 import org.hito.workflow.task.Notices;
 
-/** Marks a to-do as done and notifies its creator. */
+/** Marks a to-do as done and notifies its creator. A repeating to-do is followed by its next occurrence. */
 @CommandRoute(
         name = "complete-todo",
         summary = "Mark a to-do as done",
@@ -22,13 +23,15 @@ public class CompleteTodo implements ButtonCommand<Todo, Todo> {
     private final Colleagues colleagues;
     private final Notices notices;
     private final Trail trail;
+    private final TodoWriter writer;
 
-    CompleteTodo(Todos todos, TodoTable table, Colleagues colleagues, Notices notices, Trail trail) {
+    CompleteTodo(Todos todos, TodoTable table, Colleagues colleagues, Notices notices, Trail trail, TodoWriter writer) {
         this.todos = todos;
         this.table = table;
         this.colleagues = colleagues;
         this.notices = notices;
         this.trail = trail;
+        this.writer = writer;
     }
 
     @Override
@@ -42,6 +45,12 @@ public class CompleteTodo implements ButtonCommand<Todo, Todo> {
         trail.record(TeamworkRecords.TODOS.entry(TeamworkRecords.COMPLETED, todo));
         notices.withdraw(todo.path());
         colleagues.send("todo.completed", todo.initiative(), Set.of(todo.createdBy()), todo.title(), todo.path());
+        writer.addNext(before);
         return todo;
+    }
+
+    @Override
+    public Redirect redirect(Todo before, Todo done, Redirect standard) {
+        return before.repeats() == null ? standard : standard.notice("todo.completed.repeats");
     }
 }

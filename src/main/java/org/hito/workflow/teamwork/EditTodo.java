@@ -1,5 +1,6 @@
 package org.hito.workflow.teamwork;
 
+import java.util.Objects;
 import java.util.Set;
 import org.hito.audit.ChangeLog;
 import org.hito.audit.Trail;
@@ -11,10 +12,11 @@ import org.hito.workflow.task.FormCommand;
 import org.hito.workflow.task.FormInput;
 import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.Notices;
+import org.hito.workflow.task.TaskForms;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Changes the text, the assignee or the due date of an open to-do. */
+/** Changes the text, the assignee, the due date or the recurrence of an open to-do. */
 @CommandRoute(
         name = "edit-todo",
         summary = "Change or reassign a to-do",
@@ -55,13 +57,24 @@ public class EditTodo implements FormCommand<Todo, Todo>, Edit<Todo> {
                 .put("title", todo.title())
                 .put("assignee", todo.assignee().toString())
                 .put("due", todo.due().toString())
-                .put("details", todo.details());
+                .put("details", todo.details()).put("repeats", Objects.toString(todo.repeats(), Recurrence.NEVER));
         return new FormPrefill(data, todos.formOptions(todo.initiative()));
+    }
+
+    /** A regional copy of the form may lack the recurrence. */
+    @Override
+    public TaskForms.Handed adjust(TaskForms.Handed form, Todo todo) {
+        if (form.schema().field("repeats").isEmpty()) {
+            form.initial().remove("repeats");
+        }
+        return form;
     }
 
     @Override
     public Todo execute(Todo before, FormInput input) {
-        Todo todo = table.edit(before.id(), input.validate(EditTodoForm.class));
+        EditTodoForm form = input.validate(EditTodoForm.class);
+        Recurrence repeats = form.repeats() == null ? before.repeats() : Recurrence.ofOption(form.repeats());
+        Todo todo = table.edit(before.id(), form, repeats);
         trail.record(TeamworkRecords.TODOS.entry(TeamworkRecords.EDITED, todo));
         if (!todo.assignee().equals(before.assignee())) {
             notices.withdraw(todo.path());

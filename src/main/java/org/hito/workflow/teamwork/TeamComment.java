@@ -8,6 +8,7 @@ import java.util.UUID;
  * A comment by a team member.
  *
  * @param subjectTitle the name of the subject when the comment was written
+ * @param files ids of the attached documents
  */
 public record TeamComment(
         UUID id,
@@ -16,7 +17,7 @@ public record TeamComment(
         UUID subject,
         String subjectTitle,
         String text,
-        List<String> mentionedNames,
+        List<String> mentionedNames, List<String> files,
         UUID author,
         String authorName,
         Instant at) {

@@ -21,7 +21,8 @@ class TeamCommentTable {
 
     private static final String SELECT =
             """
-            SELECT c.*, p.display_name AS author_name,
+            SELECT c.id, c.initiative, c.subject_kind, c.subject, c.subject_title, c.text, c.author, c.at,
+              coalesce(c.files, '{}') AS files, p.display_name AS author_name,
               ARRAY(SELECT m.display_name FROM person_view m WHERE m.id = ANY (c.mentioned) ORDER BY 1) AS mentioned_names
             FROM inbox_comment c JOIN person_view p ON p.id = c.author
             """;
@@ -61,12 +62,12 @@ class TeamCommentTable {
         return PageOf.cut(rows, limit, it -> Cursor.of(it.at(), it.id()));
     }
 
-    TeamComment add(CommentSubject subject, String text, List<UUID> mentioned, UUID author, Instant at) {
+    TeamComment add(CommentSubject subject, String text, List<UUID> mentioned, List<String> files, UUID author, Instant at) {
         UUID id = UUID.randomUUID();
         jdbc.sql(
                         """
-                        INSERT INTO inbox_comment (id, initiative, subject_kind, subject, subject_title, text, author, at, mentioned)
-                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)
+                        INSERT INTO inbox_comment (id, initiative, subject_kind, subject, subject_title, text, author, at, mentioned, files)
+                        VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
                         """)
                 .params(
                         id,
@@ -77,7 +78,7 @@ class TeamCommentTable {
                         text,
                         author,
                         Timestamp.from(at))
-                .param(mentioned.toArray(UUID[]::new))
+                .param(mentioned.toArray(UUID[]::new)).param(files.toArray(String[]::new))
                 .update();
         return jdbc.sql(SELECT + "WHERE c.id = ?").param(id).query(ROW).single();
     }

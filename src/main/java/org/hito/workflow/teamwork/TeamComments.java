@@ -5,15 +5,18 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
+import org.hito.document.Documents;
 import org.hito.initiative.RecordAccess;
 import org.hito.initiative.Team;
 import org.hito.initiative.TeamRole;
 import org.hito.platform.CurrentActor;
 import org.hito.platform.Ids;
 import org.hito.platform.NotFound;
+import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.list.SqlSource;
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.servlet.autoconfigure.MultipartProperties;
 import org.springframework.stereotype.Component;
 
 /** Reads comments for the team of an initiative and for auditors. For anybody else a conversation does not exist. */
@@ -21,10 +24,7 @@ import org.springframework.stereotype.Component;
 public class TeamComments implements SubjectLoader<CommentSubject> {
 
     private static final String NOT_FOUND = "problem.conversation-not-found";
-    private static final int LATEST = 3;
-
-    /** The comments on the page of their subject. */
-    public record Preview(List<TeamComment> comments, String thread, boolean mayComment) {}
+    private static final int LATEST = 10;
 
     private final List<Commentable> kinds;
     private final TeamCommentTable table;
@@ -32,20 +32,18 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
     private final RecordAccess access;
     private final Team team;
     private final CurrentActor actor;
+    private final Documents documents;
+    private final MultipartProperties uploads;
 
-    TeamComments(
-            List<Commentable> kinds,
-            TeamCommentTable table,
-            Colleagues colleagues,
-            RecordAccess access,
-            Team team,
-            CurrentActor actor) {
+    TeamComments(List<Commentable> kinds, TeamCommentTable table, Colleagues colleagues, RecordAccess access, Team team, CurrentActor actor, Documents documents, MultipartProperties uploads) {
         this.kinds = kinds;
         this.table = table;
         this.colleagues = colleagues;
         this.access = access;
         this.team = team;
         this.actor = actor;
+        this.documents = documents;
+        this.uploads = uploads;
     }
 
     public CommentSubject subject(String kind, String id) {
@@ -93,15 +91,23 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
     }
 
     /** For the template of a record that has already been loaded. Null if there is nothing to read or to do. */
-    public @Nullable Preview preview(String kind, UUID id, @Nullable UUID initiative) {
+    public @Nullable Conversation latest(String kind, UUID id, @Nullable UUID initiative) {
         if (initiative == null || !colleagues.mayRead(initiative)) {
             return null;
         }
-        List<TeamComment> latest = table.about(id, null, LATEST).items();
-        boolean mayComment = colleagues.permission(initiative).isGranted();
-        return latest.isEmpty() && !mayComment
-                ? null
-                : new Preview(latest, CommentSubject.thread(kind, id), mayComment);
+        Conversation latest = conversation(CommentSubject.thread(kind, id), initiative, table.about(id, null, LATEST));
+        return latest.comments().items().isEmpty() && !latest.mayComment() ? null : latest;
+    }
+
+    public Conversation conversation(CommentSubject subject, @Nullable String after) {
+        return conversation(subject.thread(), subject.initiative(), about(subject, after, PageLimit.DEFAULT));
+    }
+
+    private Conversation conversation(String thread, UUID initiative, PageOf<TeamComment> comments) {
+        List<String> files = comments.items().stream().flatMap(it -> it.files().stream()).toList();
+        boolean mayComment = mayWrite(initiative);
+        List<Colleague> others = mayComment ? colleagues.mentionable(initiative).stream().filter(it -> !it.id().equals(actor.person())).toList() : List.of();
+        return new Conversation(thread, comments, documents.views(initiative, files), mayComment, others, uploads.getMaxFileSize());
     }
 
     @Override

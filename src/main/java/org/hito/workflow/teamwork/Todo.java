@@ -1,9 +1,17 @@
 package org.hito.workflow.teamwork;
 
 import java.time.LocalDate;
+import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
-/** A piece of work outside any process that one team member gives to another, or notes for themselves. */
+/**
+ * A piece of work outside any process that one team member gives to another, or notes for themselves.
+ *
+ * @param organisation the firm that it follows up, or null
+ * @param repeats null unless completing it creates the next one
+ * @param repeatDay the series' day of the month, if the month of the due date is too short for it
+ */
 public record Todo(
         UUID id,
         UUID initiative,
@@ -15,7 +23,11 @@ public record Todo(
         LocalDate due,
         boolean done,
         UUID createdBy,
-        String createdByName) {
+        String createdByName, @Nullable UUID organisation, @Nullable Recurrence repeats, @Nullable Integer repeatDay) {
+
+    Optional<Recurrence.Occurrence> next(LocalDate today) {
+        return Optional.ofNullable(repeats).map(it -> it.next(new Recurrence.Occurrence(due, repeatDay), today));
+    }
 
     public String path() {
         return "/todos/" + id;

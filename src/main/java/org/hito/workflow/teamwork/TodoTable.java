@@ -1,9 +1,11 @@
 package org.hito.workflow.teamwork;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Team;
 import org.hito.platform.Rows;
 import org.hito.platform.list.SortKey;
@@ -28,9 +30,11 @@ class TodoTable {
     private static final String ALL = SELECT.formatted("inbox_todo");
 
     private final JdbcClient jdbc;
+    private final InitiativeAccess access;
 
-    TodoTable(JdbcClient jdbc) {
+    TodoTable(JdbcClient jdbc, InitiativeAccess access) {
         this.jdbc = jdbc;
+        this.access = access;
     }
 
     Optional<Todo> find(UUID id) {
@@ -59,26 +63,28 @@ class TodoTable {
         return SqlSource.of(jdbc, ALL + where, ROW).param("id", id).ascending(SortKey.date("due"));
     }
 
-    Todo add(UUID initiative, AddTodoForm form, UUID creator) {
-        return change(
-                "INSERT INTO inbox_todo (id, initiative, title, details, assignee, due, done, created_by) VALUES (?, ?, ?, ?, ?, ?, false, ?)",
-                UUID.randomUUID(),
-                initiative,
-                form.title().strip(),
-                text(form.details()),
-                UUID.fromString(form.assignee()),
-                form.due(),
-                creator);
+    /** Only those that the current user may read. */
+    List<Todo> openAbout(UUID organisation) {
+        return access.bindAtWork(jdbc.sql(ALL + "WHERE t.organisation = :id AND NOT t.done AND i.status <> 'CLOSED' AND " + InitiativeAccess.SEEN + " ORDER BY t.due, t.id"))
+                .param("id", organisation).query(ROW).list();
     }
 
-    Todo edit(UUID id, EditTodoForm form) {
+    Todo add(NewTodo todo) {
         return change(
-                "UPDATE inbox_todo SET title = ?, details = ?, assignee = ?, due = ? WHERE id = ?",
+                """
+                INSERT INTO inbox_todo (id, initiative, title, details, assignee, due, repeat_day, repeats, organisation, created_by, done)
+                VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, false)
+                """,
+                UUID.randomUUID(), todo.initiative(), todo.title(), todo.details(), todo.assignee(), todo.occurrence().due(), todo.occurrence().repeatDay(), name(todo.repeats()), todo.organisation(), todo.createdBy());
+    }
+
+    Todo edit(UUID id, EditTodoForm form, @Nullable Recurrence repeats) {
+        return change(
+                "UPDATE inbox_todo SET title = ?, details = ?, assignee = ?, due = ?, repeats = ? WHERE id = ?",
                 form.title().strip(),
                 text(form.details()),
                 UUID.fromString(form.assignee()),
-                form.due(),
-                id);
+                form.due(), name(repeats), id);
     }
 
     /** Gives the open to-dos of everybody but the remaining members to one person. */
@@ -93,15 +99,20 @@ class TodoTable {
                 .list();
     }
 
+    /** The recurrence passes to the next occurrence, so completing a reopened to-do creates no second one. */
     Todo setDone(UUID id, boolean done) {
-        return change("UPDATE inbox_todo SET done = ? WHERE id = ?", done, id);
+        return change("UPDATE inbox_todo SET done = ?, repeats = NULL WHERE id = ?", done, id);
     }
 
-    private Todo change(String sql, Object... values) {
+    private Todo change(String sql, @Nullable Object... values) {
         return jdbc.sql("WITH changed AS (" + sql + " RETURNING *) " + SELECT.formatted("changed"))
-                .params(values)
+                .params(Arrays.asList(values))
                 .query(ROW)
                 .single();
+    }
+
+    private static @Nullable String name(@Nullable Recurrence repeats) {
+        return repeats == null ? null : repeats.name();
     }
 
     private static String text(@Nullable String optional) {

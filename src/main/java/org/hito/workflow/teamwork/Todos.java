@@ -59,6 +59,11 @@ public class Todos implements SubjectLoader<Todo> {
         return table.openCreatedBy(actor.person());
     }
 
+    /** The open to-dos about an organisation that the current user may read, by due date. */
+    public List<Todo> openAbout(UUID organisation) {
+        return table.openAbout(organisation);
+    }
+
     /** The assignee, the creator and the director may change a to-do. */
     Permission permission(Todo todo) {
         UUID me = actor.person();

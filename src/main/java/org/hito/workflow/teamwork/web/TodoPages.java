@@ -1,6 +1,9 @@
 package org.hito.workflow.teamwork.web;
 
 import java.time.LocalDate;
+import java.util.List;
+import java.util.UUID;
+import org.hito.audit.record.RecordLookup;
 import org.hito.command.BulkCommands;
 import org.hito.command.Commands;
 import org.hito.command.NotACommand;
@@ -41,16 +44,9 @@ class TodoPages {
     private final BulkCommands bulk;
     private final Lists lists;
     private final CommunityCalendar calendar;
+    private final RecordLookup records;
 
-    TodoPages(
-            Todos todos,
-            InitiativeAccess access,
-            InitiativeChoices choices,
-            InitiativeFrames frames,
-            Commands commands,
-            BulkCommands bulk,
-            Lists lists,
-            CommunityCalendar calendar) {
+    TodoPages(Todos todos, InitiativeAccess access, InitiativeChoices choices, InitiativeFrames frames, Commands commands, BulkCommands bulk, Lists lists, CommunityCalendar calendar, RecordLookup records) {
         this.todos = todos;
         this.access = access;
         this.choices = choices;
@@ -59,6 +55,7 @@ class TodoPages {
         this.bulk = bulk;
         this.lists = lists;
         this.calendar = calendar;
+        this.records = records;
     }
 
     /** Lists the to-dos that the user created, and asks for the initiative of a new one. */
@@ -96,7 +93,7 @@ class TodoPages {
     private RecordList<Todo> list(SqlSource<Todo> source, boolean acrossInitiatives) {
         LocalDate today = calendar.today();
         RecordList<Todo> list = lists.of("todos", source);
-        list.text("title", Todo::title).sql("title").searched().link(Todo::path);
+        list.text("title", Todo::title).sql("title").searched().link(Todo::path).drawnBy("inbox/todo :: recurrence");
         Column<Todo> initiative = list.text("initiative", Todo::initiativeName).sql("initiative_name");
         if (!acrossInitiatives) {
             initiative.exportOnly();
@@ -126,6 +123,8 @@ class TodoPages {
     String todo(@PathVariable String id, Model model) {
         Todo todo = todos.get(id);
         model.addAttribute("todo", todo);
+        UUID firm = todo.organisation();
+        model.addAttribute("firmName", firm == null ? null : records.titles(List.of(firm)).get(firm));
         model.addAttribute("may", commands.may(todo));
         return "inbox/todo";
     }

@@ -1,0 +1,23 @@
+package org.hito.workflow.teamwork;
+
+import java.util.List;
+import org.hito.document.DocumentView;
+import org.hito.platform.PageOf;
+import org.springframework.util.unit.DataSize;
+
+/**
+ * What the fragment {@code inbox/conversation} shows.
+ *
+ * @param thread the path that lists all comments and receives new ones
+ * @param colleagues those whom the current user can mention
+ */
+public record Conversation(String thread, PageOf<TeamComment> comments, List<DocumentView> files, boolean mayComment, List<Colleague> colleagues, DataSize maxFileSize) {
+
+    public List<DocumentView> filesOf(TeamComment comment) {
+        return files.stream().filter(it -> comment.files().contains(it.id().toString())).toList();
+    }
+
+    public int maxLength() {
+        return AddComment.MAX_LENGTH;
+    }
+}

@@ -1,0 +1,42 @@
+package org.hito.workflow.teamwork;
+
+import java.time.LocalDate;
+import java.util.UUID;
+import org.hito.audit.Trail;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.CurrentActor;
+import org.springframework.stereotype.Component;
+
+/** Stores and logs new to-dos. The caller checks the permission. */
+@Component
+public class TodoWriter {
+
+    private final TodoTable table;
+    private final Trail trail;
+    private final CurrentActor actor;
+    private final CommunityCalendar calendar;
+
+    TodoWriter(TodoTable table, Trail trail, CurrentActor actor, CommunityCalendar calendar) {
+        this.table = table;
+        this.trail = trail;
+        this.actor = actor;
+        this.calendar = calendar;
+    }
+
+    /** Gives the current user a to-do that is also shown on the page of the organisation. */
+    public void addFollowUp(UUID initiative, UUID organisation, String title, LocalDate due) {
+        UUID me = actor.person();
+        add(new NewTodo(initiative, title, "", me, new Recurrence.Occurrence(due, null), null, organisation, me));
+    }
+
+    /** Adds the next occurrence of a to-do, if it repeats. */
+    void addNext(Todo todo) {
+        todo.next(calendar.today()).ifPresent(next -> add(new NewTodo(todo.initiative(), todo.title(), todo.details(), todo.assignee(), next, todo.repeats(), todo.organisation(), todo.createdBy())));
+    }
+
+    Todo add(NewTodo values) {
+        Todo todo = table.add(values);
+        trail.record(TeamworkRecords.TODOS.entry(TeamworkRecords.ADDED, todo));
+        return todo;
+    }
+}
