@@ -171,6 +171,7 @@ class SpoiledRecordsIT {
             publication_version | publication | number prepared_by page | status <> 'PREPARED'
             creation_check | milestone | finding
             business_need | need | what
+            business_interaction | interaction | day subject notes
             business_listing | listing | offers seeks website agreed_on
             business_referral | referral | institution referred_on notes decided_on amount
             values of enrolment | enrolment | requested_at

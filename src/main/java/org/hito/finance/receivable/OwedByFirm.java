@@ -5,70 +5,67 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.hito.finance.receivable.ServiceIncome.Earned;
+import org.hito.initiative.Initiatives;
 import org.hito.initiative.SettledThings;
+import org.hito.initiative.TeamAccess;
 import org.hito.organisation.register.AboutOrganisation;
 import org.hito.organisation.register.Organisation;
-import org.hito.platform.PageLimit;
+import org.hito.organisation.register.TimelineKind;
 import org.hito.platform.web.Amounts;
 import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** On the page of a firm stands what it owes for services, and since when. */
+/** Shows on a firm's page what it has paid and what it owes for services. */
 @Component
 @Order(3)
 class OwedByFirm implements AboutOrganisation {
 
-    private final ChargeList charges;
     private final ChargeTable table;
     private final SettledThings settled;
     private final Amounts amounts;
     private final Moments moments;
     private final MessageSource messages;
+    private final Initiatives initiatives;
+    private final TeamAccess team;
 
-    OwedByFirm(
-            ChargeList charges,
-            ChargeTable table,
-            SettledThings settled,
-            Amounts amounts,
-            Moments moments,
-            MessageSource messages) {
-        this.charges = charges;
+    OwedByFirm(ChargeTable table, SettledThings settled, Amounts amounts, Moments moments, MessageSource messages, Initiatives initiatives, TeamAccess team) {
         this.table = table;
         this.settled = settled;
         this.amounts = amounts;
         this.moments = moments;
         this.messages = messages;
+        this.initiatives = initiatives;
+        this.team = team;
     }
 
     @Override
     public Optional<Section> about(Organisation organisation) {
-        ChargeList.Filter open = new ChargeList.Filter(null, organisation.id(), ChargeList.OPEN);
-        List<Charge> owed = charges.page(open, null, PageLimit.DEFAULT).items();
-        if (owed.isEmpty()) {
-            return Optional.empty();
-        }
-        List<Earned> sums = charges.sums(open);
-        String all =
-                sums.stream().map(it -> amounts.of(it.due(), it.currency())).collect(Collectors.joining(" · "));
-        return Optional.of(new Section(
-                Topic.GOT,
-                text("charge.of-firm"),
-                text("charge.of-firm.sum", all),
-                owed.stream().map(this::line).toList(),
-                sums.stream()
-                        .map(it -> new Figure(amounts.brief(it.due()), text("charge.of-firm.number", it.currency())))
-                        .toList()));
+        List<Charge> readable = table.ofFirm(organisation.id()).stream().filter(it -> team.readsConfidential(initiatives.get(it.initiative()))).toList();
+        return section(readable, "charge.of-firm", it -> line(it, "/charges/" + it.id()));
     }
 
-    /** The firm itself reads what it paid, too. */
     @Override
     public Optional<Section> toItself(Organisation organisation) {
-        List<Charge> all = table.ofFirm(organisation.id());
+        return section(table.ofFirm(organisation.id()), "charge.of-itself", it -> line(it, null));
+    }
+
+    @Override
+    public TimelineKind kind(Section section) {
+        return TimelineKind.MONEY;
+    }
+
+    @Override
+    public List<String> summary(Section section) {
+        return section.figures().isEmpty() ? List.of(text("glance.no-debt")) : AboutOrganisation.super.summary(section);
+    }
+
+    private Optional<Section> section(List<Charge> all, String title, Function<Charge, Line> line) {
         if (all.isEmpty()) {
             return Optional.empty();
         }
@@ -80,26 +77,18 @@ class OwedByFirm implements AboutOrganisation {
                         Collectors.reducing(BigDecimal.ZERO, Charge::left, BigDecimal::add)));
         return Optional.of(new Section(
                 Topic.GOT,
-                text("charge.of-itself"),
+                text(title),
                 null,
-                all.stream().map(this::told).toList(),
+                all.stream().map(line).toList(),
                 due.entrySet().stream()
                         .map(it -> new Figure(amounts.brief(it.getValue()), text("charge.of-firm.number", it.getKey())))
                         .toList()));
     }
 
-    private Line told(Charge it) {
-        return it.settled()
-                ? new Line(
-                        it.serviceName(),
-                        text("charge.line.paid", amounts.of(it.paid(), it.currency())),
-                        "PAID",
-                        null,
-                        it.day())
-                : new Line(it.serviceName(), line(it).note(), line(it).status(), null, it.day());
-    }
-
-    private Line line(Charge it) {
+    private Line line(Charge it, @Nullable String path) {
+        if (it.settled()) {
+            return new Line(it.serviceName(), text("charge.line.paid", amounts.of(it.paid(), it.currency())), "PAID", path, it.day());
+        }
         String owed =
                 text(words(it), amounts.of(it.left(), it.currency()), moments.day(it.day()), moments.day(it.payBy()));
         String collector = it.writtenOff() ? null : settled.told(it.initiative(), it.id());
@@ -107,8 +96,7 @@ class OwedByFirm implements AboutOrganisation {
                 it.serviceName(),
                 collector == null ? owed : owed + ". " + collector,
                 it.overdue() ? "LATE" : null,
-                "/charges/" + it.id(),
-                it.day());
+                path, it.day());
     }
 
     private static String words(Charge it) {

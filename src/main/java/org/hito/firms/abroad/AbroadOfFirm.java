@@ -3,10 +3,8 @@ package org.hito.firms.abroad;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.hito.organisation.register.AboutOrganisation;
 import org.hito.organisation.register.Organisation;
-import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -19,12 +17,10 @@ import org.springframework.stereotype.Component;
 class AbroadOfFirm implements AboutOrganisation {
 
     private final Markets markets;
-    private final Moments moments;
     private final MessageSource messages;
 
-    AbroadOfFirm(Markets markets, Moments moments, MessageSource messages) {
+    AbroadOfFirm(Markets markets, MessageSource messages) {
         this.markets = markets;
-        this.moments = moments;
         this.messages = messages;
     }
 
@@ -36,6 +32,12 @@ class AbroadOfFirm implements AboutOrganisation {
     @Override
     public Optional<Section> toItself(Organisation organisation) {
         return section(markets.ofItself(organisation.id()), false);
+    }
+
+    @Override
+    public List<String> summary(Section section) {
+        String markets = section.told();
+        return markets == null ? List.of(text("glance.exports", 0)) : List.of(text("glance.exports", Integer.valueOf(section.figures().get(0).number())), markets);
     }
 
     private Optional<Section> section(List<MarketStep> steps, boolean led) {
@@ -66,9 +68,7 @@ class AbroadOfFirm implements AboutOrganisation {
         MarketStep.Help help = it.help();
         return new Line(
                 it.marketName() + ": " + it.evidence(),
-                Stream.of(moments.day(it.reachedOn()), help == null ? "" : text("business.abroad.helped", help.name()))
-                        .filter(words -> !words.isEmpty())
-                        .collect(Collectors.joining(" · ")),
+                help == null ? null : text("business.abroad.helped", help.name()),
                 it.stage().name(),
                 led ? "/initiatives/" + it.initiative() + "/markets" : null,
                 it.reachedOn());

@@ -2,6 +2,7 @@ package org.hito.firms.encounter;
 
 import java.sql.Timestamp;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -59,6 +60,21 @@ class GuestTable {
         return jdbc.sql(SELECT + " JOIN encounter e ON e.id = g.encounter WHERE e.initiative = ?" + ORDER)
                 .param(initiative)
                 .query((row, n) -> new Visit(row.getObject("encounter", UUID.class), ROW.mapRow(row, n)))
+                .list();
+    }
+
+    /** An event, and how one firm took part in it. */
+    record Attendance(UUID encounter, UUID initiative, EncounterKind kind, String name, String place, LocalDate day, Guest guest) {}
+
+    /** The events that a firm attended or was invited to, unless they were called off. */
+    List<Attendance> ofFirm(UUID firm) {
+        String sql =
+                """
+                SELECT it.*, e.initiative, e.kind, e.name, e.place, e.first_day
+                FROM (%s WHERE g.%s %s) it JOIN encounter e ON e.id = it.encounter WHERE e.status <> :off
+                """.formatted(SELECT, FIRM, ORDER);
+        return jdbc.sql(sql).param("firm", firm).param("off", EncounterStatus.CALLED_OFF.name())
+                .query((row, n) -> new Attendance(row.getObject("encounter", UUID.class), row.getObject("initiative", UUID.class), EncounterKind.valueOf(row.getString("kind")), row.getString("name"), row.getString("place"), row.getObject("first_day", LocalDate.class), ROW.mapRow(row, n)))
                 .list();
     }
 

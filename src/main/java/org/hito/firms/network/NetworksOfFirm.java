@@ -39,6 +39,11 @@ class NetworksOfFirm implements AboutOrganisation {
         return section(networks.allOfFirm(organisation.id()), organisation.id(), it -> null);
     }
 
+    @Override
+    public List<String> summary(Section section) {
+        return List.of(text("glance.networks", section.lines().stream().filter(it -> it.status() == null).count()));
+    }
+
     private Optional<Section> section(List<FirmNetwork> all, UUID firm, Function<FirmNetwork, @Nullable String> path) {
         return all.isEmpty()
                 ? Optional.empty()

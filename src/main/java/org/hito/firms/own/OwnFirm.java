@@ -6,8 +6,8 @@ import org.hito.firms.need.RecordNeed;
 import org.hito.firms.question.FirmLinks;
 import org.hito.identity.People;
 import org.hito.initiative.Initiative;
-import org.hito.organisation.overview.Glance;
-import org.hito.organisation.overview.Glances;
+import org.hito.organisation.overview.FirmProfile;
+import org.hito.organisation.overview.FirmProfiles;
 import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.platform.NotFound;
@@ -23,7 +23,7 @@ public class OwnFirm {
 
     private final People people;
     private final Organisations organisations;
-    private final Glances glances;
+    private final FirmProfiles profiles;
     private final FirmLinks questions;
     private final OwnEncounters encounters;
     private final RecordNeed needs;
@@ -34,7 +34,7 @@ public class OwnFirm {
     OwnFirm(
             People people,
             Organisations organisations,
-            Glances glances,
+            FirmProfiles profiles,
             FirmLinks questions,
             OwnEncounters encounters,
             RecordNeed needs,
@@ -43,7 +43,7 @@ public class OwnFirm {
             JsonMapper json) {
         this.people = people;
         this.organisations = organisations;
-        this.glances = glances;
+        this.profiles = profiles;
         this.questions = questions;
         this.encounters = encounters;
         this.needs = needs;
@@ -64,8 +64,8 @@ public class OwnFirm {
         return firm;
     }
 
-    public Glance glance() {
-        return glances.toItself(get());
+    public FirmProfile profile() {
+        return profiles.toItself(get());
     }
 
     /** What it was asked and has not answered. */

@@ -5,7 +5,6 @@ import org.hito.organisation.register.AboutOrganisation.Line;
 import org.hito.organisation.register.ServiceHistory;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
-import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -14,11 +13,9 @@ import org.springframework.stereotype.Component;
 class ServiceHistoryAdapter implements ServiceHistory {
 
     private final Services services;
-    private final Moments moments;
 
-    ServiceHistoryAdapter(Services services, Moments moments) {
+    ServiceHistoryAdapter(Services services) {
         this.services = services;
-        this.moments = moments;
     }
 
     @Override
@@ -41,7 +38,7 @@ class ServiceHistoryAdapter implements ServiceHistory {
     private Line line(ServiceDelivery it) {
         return new Line(
                 it.serviceName(),
-                it.initiativeName() + " · " + moments.day(it.day()),
+                it.initiativeName() ,
                 null,
                 "/services/" + it.service(),
                 it.day());

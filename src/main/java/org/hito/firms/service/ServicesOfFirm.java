@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.hito.organisation.register.AboutOrganisation;
 import org.hito.organisation.register.Organisation;
-import org.hito.platform.web.Moments;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
@@ -16,12 +15,10 @@ import org.springframework.stereotype.Component;
 class ServicesOfFirm implements AboutOrganisation {
 
     private final DeliveryTable deliveries;
-    private final Moments moments;
     private final MessageSource messages;
 
-    ServicesOfFirm(DeliveryTable deliveries, Moments moments, MessageSource messages) {
+    ServicesOfFirm(DeliveryTable deliveries, MessageSource messages) {
         this.deliveries = deliveries;
-        this.moments = moments;
         this.messages = messages;
     }
 
@@ -39,7 +36,7 @@ class ServicesOfFirm implements AboutOrganisation {
     }
 
     private Line line(ServiceDelivery it) {
-        return new Line(it.serviceName(), it.initiativeName() + " · " + moments.day(it.day()), null, null, it.day());
+        return new Line(it.serviceName(), it.initiativeName() , null, null, it.day());
     }
 
     private String text(String key, Object... args) {

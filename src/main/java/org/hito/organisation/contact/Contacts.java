@@ -47,7 +47,7 @@ public class Contacts implements SubjectLoader<Contact> {
     }
 
     /** Whether the current user may read and change the organisation's contacts. */
-    Permission permission(Organisation organisation) {
+    public Permission permission(Organisation organisation) {
         return Permission.granted().unless(!seen(organisation), () -> new NotAllowed("problem.contacts-of-team"));
     }
 
@@ -83,7 +83,7 @@ public class Contacts implements SubjectLoader<Contact> {
 
     @Override
     public String page(Contact contact) {
-        return "/actors/" + contact.organisation() + "/contacts";
+        return "/actors/" + contact.organisation();
     }
 
     TrailEntry entry(String event, Contact contact) {

@@ -18,8 +18,7 @@ import org.hito.platform.StateMoved;
         summary = "Erase the people whom forms named before consent was collected",
         page = "/actors/{id}/earlier-contacts/erase",
         operation = "contact_eraseEarlier",
-        notice = "actor.contact.erased",
-        back = "/actors/{id}/contacts")
+        notice = "actor.contact.erased")
 @Irreversible("confirm.erase")
 public class EraseEarlierContacts implements ButtonCommand<Organisation, EraseEarlierContacts.Earlier> {
 

@@ -33,8 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
         api = "POST /api/actors/{id}/contacts",
         operation = "contact_record",
         status = HttpStatus.CREATED,
-        notice = "actor.contact.recorded",
-        back = "/actors/{id}/contacts")
+        notice = "actor.contact.recorded")
 @CommandForm(title = "actor.contact.new", button = "actor.contact.do")
 public class RecordContact implements FormCommand<Organisation, Contact> {
 

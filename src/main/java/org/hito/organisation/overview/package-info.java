@@ -1,4 +1,4 @@
-/** An organisation at a glance: what it needs, got, gave and sold, and with whom, told by whatever knows of it. */
+/** The page of an organisation: a summary and a timeline, assembled from the records of other modules. */
 @NamedInterface("overview")
 @NullMarked
 package org.hito.organisation.overview;

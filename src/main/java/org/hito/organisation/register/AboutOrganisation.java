@@ -8,9 +8,8 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way onto the page of a firm: whatever knows something of organisations implements this as a component and says it there, as a
- * section. The page puts its figures on top and its lines below, beside those of the same topic, and draws whatever has a day along
- * the years. {@link org.springframework.core.annotation.Order} puts sections of one topic in order.
+ * Adds a module's records to the page of a firm. The page shows a section's figures in its summary, and its lines in the timeline.
+ * {@link org.springframework.core.annotation.Order} sorts the sections of one topic.
  */
 public interface AboutOrganisation {
 
@@ -71,6 +70,27 @@ public interface AboutOrganisation {
     /** For whoever reads the register, of what that reader may see; nothing where there is nothing to say. */
     default Optional<Section> about(Organisation organisation) {
         return Optional.empty();
+    }
+
+    /** Entries that belong to no section. Return only those that the current user may read; the firm itself never gets them. */
+    default List<TimelineEntry> timeline(Organisation organisation) {
+        return List.of();
+    }
+
+    /** Where the page puts a section of this component. */
+    default TimelineKind kind(Section section) {
+        return switch (section.topic()) {
+            case NEEDS -> TimelineKind.NEEDS;
+            case GOT -> TimelineKind.SERVICES;
+            case GAVE -> TimelineKind.MONEY;
+            case SOLD -> TimelineKind.SALES;
+            case TOGETHER -> TimelineKind.PARTNERSHIPS;
+        };
+    }
+
+    /** The phrases that summarise a section of this component. */
+    default List<String> summary(Section section) {
+        return section.figures().stream().map(it -> it.number() + " " + it.label()).toList();
     }
 
     /** What whoever works with it should know before anything else, each in a sentence. */

@@ -8,7 +8,6 @@ import org.hito.firms.own.OwnFirm;
 import org.hito.firms.question.Asked;
 import org.hito.firms.question.FirmQuestion;
 import org.hito.identity.OpenToFirms;
-import org.hito.organisation.overview.Glance;
 import org.hito.organisation.register.AboutOrganisation.Section;
 import org.hito.organisation.register.Organisation;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -62,9 +61,6 @@ class OwnFirmApi {
                         .toList(),
                 firm.questions().stream().map(it -> Question.of(it.question())).toList(),
                 firm.encounters(),
-                firm.glance().rows().stream()
-                        .map(Glance.Row::sections)
-                        .flatMap(List::stream)
-                        .toList());
+                firm.profile().sections());
     }
 }

@@ -21,12 +21,15 @@ import org.hito.form.FormInvalid;
 import org.hito.identity.OpenToFirms;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
+import org.hito.organisation.overview.FirmProfile;
 import org.hito.organisation.register.Organisation;
+import org.hito.organisation.register.TimelineKind;
 import org.hito.platform.Ids;
 import org.hito.platform.past.TodayOnly;
 import org.hito.workflow.task.FormCommands;
 import org.hito.workflow.task.TaskBrowserForm;
 import org.hito.workflow.task.TaskForms.Handed;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -75,11 +78,13 @@ class OwnFirmPages {
     record Waiting(FirmQuestion question, String initiative, List<Told> told) {}
 
     @GetMapping
-    String page(Model model) {
+    String page(@RequestParam(required = false) @Nullable TimelineKind kind, @RequestParam(required = false) @Nullable String after, Model model) {
         Organisation organisation = firm.get();
         model.addAttribute("organisation", organisation);
         model.addAttribute("directories", directory.initiativesOf(organisation.id()));
-        model.addAttribute("glance", firm.glance());
+        FirmProfile profile = firm.profile();
+model.addAttribute("profile", profile);
+model.addAttribute("timeline", profile.page(kind, after));
         model.addAttribute("initiatives", firm.initiatives());
         model.addAttribute("encounters", firm.encounters());
         model.addAttribute(

@@ -109,7 +109,7 @@ class FirmCallTasks implements TaskScopes, TaskSubjects, TaskAside {
         lines.add(new Line(
                 it.firm().name(),
                 text("business.call.contacts"),
-                "/actors/" + it.firm().id() + "/contacts"));
+                "/actors/" + it.firm().id()));
         lines.add(new Line(mails(it), text("business.call.mails"), null));
         asks.of(it).told(it).forEach(told -> lines.add(new Line(told.text(), told.title(), told.path())));
         return List.of(new Section(text("business.call.about"), true, lines));

@@ -16,38 +16,21 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
-/** Lists an organisation's contacts, and shows the link of an invitation. */
+/** Invites a contact, and shows the link of an invitation. */
 @Controller
 class ContactPages {
 
     private final Contacts contacts;
-    private final InviteContact invite;
     private final Organisations organisations;
-    private final ContactJson json;
     private final Commands commands;
 
-    ContactPages(
-            Contacts contacts, InviteContact invite, Organisations organisations, ContactJson json, Commands commands) {
+    ContactPages(Contacts contacts, Organisations organisations, Commands commands) {
         this.contacts = contacts;
-        this.invite = invite;
         this.organisations = organisations;
-        this.json = json;
         this.commands = commands;
     }
 
-    @GetMapping("/actors/{id}/contacts")
-    String list(@PathVariable String id, Model model) {
-        return list(organisation(id), model);
-    }
-
-    private String list(UUID organisation, Model model) {
-        model.addAttribute("invites", invite.invites(organisations.get(organisation)));
-        model.addAttribute(
-                "contacts", contacts.of(organisation).stream().map(json::view).toList());
-        model.addAttribute("organisation", organisations.get(organisation));
-        model.addAttribute("earlier", contacts.earlier(organisation));
-        return "actor/contacts";
-    }
+    
 
     /** A link to hand over is shown by this answer: what passes through a redirect is kept in the session. */
     @PostMapping("/contacts/{id}/invitation")
@@ -59,18 +42,17 @@ class ContactPages {
         }
         model.addAttribute(
                 "link", ServletUriComponentsBuilder.fromCurrentContextPath().toUriString() + made.path());
-        return list(made.contact().organisation(), model);
+        model.addAttribute("organisation", organisations.get(made.contact().organisation()));
+return "actor/contact-link";
     }
 
     /** Whoever reloads that answer, or changes its language, comes back to the contacts. */
     @GetMapping("/contacts/{id}/invitation")
     String back(@PathVariable String id) {
-        return "redirect:/actors/" + contacts.get(of(id)).organisation() + "/contacts";
+        return "redirect:" + contacts.page(contacts.get(of(id)));
     }
 
-    private static UUID organisation(String id) {
-        return Ids.of(id, "problem.actor-not-found");
-    }
+    
 
     private static UUID of(String id) {
         return Ids.of(id, "problem.contact-not-found");

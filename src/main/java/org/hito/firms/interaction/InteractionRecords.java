@@ -1,0 +1,76 @@
+package org.hito.firms.interaction;
+
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import org.hito.audit.record.PageContent;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.Searchable;
+import org.hito.form.FieldError;
+import org.hito.form.FormOption;
+import org.hito.initiative.TeamAccess;
+import org.hito.organisation.register.ActorRegister;
+import org.hito.organisation.register.RegisteredActor;
+import org.hito.register.Register;
+import org.hito.register.Registers;
+import org.hito.workflow.task.Answers;
+import org.hito.workflow.task.FormPrefill;
+import org.springframework.context.annotation.Bean;
+import org.springframework.stereotype.Component;
+
+/** Declares visits and calls. */
+@Component
+class InteractionRecords implements RecordDeclaration {
+
+    private static final String RECORDED = "business.interaction-recorded";
+
+    static final RecordType<Interaction> TYPE = RecordType.simple("interaction", "business_interaction", Interaction::initiative)
+            .readableBy(ReadRule.TEAM)
+            .listedOn("/initiatives/{id}/interactions")
+            .page("/interactions/{id}")
+            .titledBy("subject")
+            .shownOn(PageContent.compared("/actors/{id}", "SELECT 'initiative:' || initiative, id::text FROM business_interaction WHERE organisation = :id", "interaction"))
+            .searchable(Searchable.of("interaction", "business_interaction it", "it.subject", "/interactions/{it.id}")
+                    .matching("it.subject || ' ' || it.notes").noting("(SELECT name FROM organisation_view WHERE id = it.organisation)").dated("it.day"))
+            .liveTable("interactions")
+            .events(RECORDED)
+            .amendable("interaction", "business.interaction-corrected", "business.interaction-annulled")
+            .audited(Interaction.class)
+            .recordedBy("person")
+            .logged("firm", Interaction::firm);
+
+    /** {@link RecordInteraction} adds the records. */
+    @Bean
+    static Register<Interaction> interactionRegister(Registers registers, TeamAccess team, ActorRegister participants) {
+        return registers
+                .of(TYPE, Interaction.class)
+                .selecting("(SELECT name FROM organisation_view WHERE id = it.organisation) AS firm")
+                .selecting("(SELECT display_name FROM person_view WHERE id = it.person) AS person_name")
+                .writableBy(row -> team.memberPermission(row.initiative()))
+                .form("record-interaction", RECORDED, "firm=organisation")
+                .prefilledBy(row -> options(participants.of(row.initiative())))
+                .checkedBy((row, answers) -> checkFollowUp(answers))
+                .listedOn("/actors/{it.organisation}")
+                .pages("interaction")
+                .column("firm", it -> it.link(Interaction::firmPage))
+                .column("notes", it -> it.exportOnly())
+                .api("interaction", "List or search the visits and calls to firms, the newest first");
+    }
+
+    /** A team also visits institutions, and firms that it has not admitted yet. */
+    private static FormPrefill options(List<RegisteredActor> participants) {
+        List<FormOption> firms = participants.stream().map(it -> new FormOption(it.organisation().toString(), it.actor().name())).distinct().toList();
+        return new FormPrefill(null, Map.of("firms", firms));
+    }
+
+    private static List<FieldError> checkFollowUp(Answers answers) {
+        return answers.notBefore(RecordInteraction.FOLLOW_UP_DUE, answers.day("day").orElse(LocalDate.MIN));
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        return List.of(TYPE);
+    }
+}

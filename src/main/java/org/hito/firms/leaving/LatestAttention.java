@@ -1,0 +1,31 @@
+package org.hito.firms.leaving;
+
+import java.util.List;
+import java.util.UUID;
+import org.hito.platform.Rows;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+
+/** The latest service, visit or call that each firm has received. */
+@Component
+class LatestAttention implements FirmEvents {
+
+    private final JdbcClient jdbc;
+
+    LatestAttention(JdbcClient jdbc) {
+        this.jdbc = jdbc;
+    }
+
+    @Override
+    public List<FirmEvent> of(UUID initiative) {
+        return jdbc.sql(
+                        """
+                        SELECT organisation AS firm, 'GOT' AS kind, max(day) AS day FROM (
+                          SELECT d.organisation, d.day FROM service_delivery d JOIN cluster_service s ON s.id = d.service WHERE s.initiative = :id
+                          UNION ALL
+                          SELECT organisation, day FROM business_interaction WHERE initiative = :id) attention
+                        GROUP BY organisation
+                        """)
+                .param("id", initiative).query(Rows.of(FirmEvent.class)).list();
+    }
+}

@@ -1,0 +1,8 @@
+package org.hito.organisation.register;
+
+/**
+ * One entry of a firm's timeline.
+ *
+ * @param label what kind of record it is, in the reader's language
+ */
+public record TimelineEntry(TimelineKind kind, String label, AboutOrganisation.Line line) {}
