@@ -22,6 +22,7 @@ import org.hito.organisation.register.Organisation;
 import org.hito.organisation.register.Organisations;
 import org.hito.organisation.register.RegisterOrganisation;
 import org.hito.organisation.register.TimelineKind;
+import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.hito.platform.PageOf;
 import org.hito.platform.PastMoment;
