@@ -25,7 +25,8 @@ class DemoTeamwork implements DemoFeature {
 
     private static final String PROFESSIONAL = "professional";
 
-    record Sample(String initiative, List<Visit> visits, LocalDate assignedOn, ObjectNode todo, List<Comment> comments) {}
+    record Sample(
+            String initiative, List<Visit> visits, LocalDate assignedOn, ObjectNode todo, List<Comment> comments) {}
 
     record Visit(String firm, LocalDate day, ObjectNode data, @Nullable ObjectNode contact) {}
 
@@ -38,7 +39,13 @@ class DemoTeamwork implements DemoFeature {
     private final FormCommands forms;
     private final Commands commands;
 
-    DemoTeamwork(DemoTexts texts, DemoActs acts, DemoInitiatives initiatives, ActorRegister register, FormCommands forms, Commands commands) {
+    DemoTeamwork(
+            DemoTexts texts,
+            DemoActs acts,
+            DemoInitiatives initiatives,
+            ActorRegister register,
+            FormCommands forms,
+            Commands commands) {
         this.texts = texts;
         this.acts = acts;
         this.initiatives = initiatives;
@@ -61,7 +68,10 @@ class DemoTeamwork implements DemoFeature {
     private void record(Sample sample, Visit visit) {
         UUID initiative = initiatives.named(sample.initiative());
         UUID firm = register.meant(initiative, visit.firm()).orElseThrow();
-        forms.submit("record-interaction", initiative, visit.data().put("firm", firm.toString()).put("day", visit.day().toString()));
+        forms.submit(
+                "record-interaction",
+                initiative,
+                visit.data().put("firm", firm.toString()).put("day", visit.day().toString()));
         if (visit.contact() != null) {
             forms.submit(RecordContact.class, firm, visit.contact());
         }
@@ -69,10 +79,14 @@ class DemoTeamwork implements DemoFeature {
 
     private UUID assign(Sample sample) {
         ObjectNode data = sample.todo().put("assignee", acts.id(PROFESSIONAL).toString());
-        return forms.submit(AddTodo.class, initiatives.named(sample.initiative()), data).id();
+        return forms.submit(AddTodo.class, initiatives.named(sample.initiative()), data)
+                .id();
     }
 
     private void comment(Target todo, Comment comment) {
-        commands.run(AddComment.class, todo.with("kind", "todos"), new AddComment.TeamCommentInput(comment.text(), comment.mentions(), null));
+        commands.run(
+                AddComment.class,
+                todo.with("kind", "todos"),
+                new AddComment.TeamCommentInput(comment.text(), comment.mentions(), null));
     }
 }

@@ -25,7 +25,8 @@ class TeamworkInBrowserIT {
 
     @Test
     void aVisitLeadsToATodoWhoseCommentMentionsAColleagueAndCarriesAFile() {
-        String firm = jdbc.queryForObject("SELECT id::text FROM organisation WHERE name = 'Conductores del Valle'", String.class);
+        String firm = jdbc.queryForObject(
+                "SELECT id::text FROM organisation WHERE name = 'Conductores del Valle'", String.class);
         String colleague = as.view("professional").displayName();
         try (Visitor director = Visitor.withSession(port, Screen.PHONE, as.session("director"))) {
             director.open("/actors/" + firm);
@@ -38,7 +39,8 @@ class TeamworkInBrowserIT {
 
             director.press("a:text('Cotizar estanterías')");
             director.page.fill("#comment-text", "Para @" + colleague.split(" ", -1)[1].toLowerCase(Locale.ROOT));
-            assertThat(director.page.locator("#mention-options li").allInnerTexts()).containsExactly(colleague);
+            assertThat(director.page.locator("#mention-options li").allInnerTexts())
+                    .containsExactly(colleague);
             director.mustBeSound();
             director.page.press("#comment-text", "Enter");
             director.page.click(".comment-form summary");

@@ -124,11 +124,25 @@ final class MarkedRecords {
 
     private void teamwork() {
         String firm = ids.get("actors").get(0);
-        keep("interactions", submit("record-interaction", null, path + "/interactions", Map.of("firm", firm), "subject", "notes", "followUp"));
-        String todo = keep("todos", submit("add-todo", null, path + "/todos", Map.of("repeats", "MONTHLY"), "title", "details"));
+        keep(
+                "interactions",
+                submit(
+                        "record-interaction",
+                        null,
+                        path + "/interactions",
+                        Map.of("firm", firm),
+                        "subject",
+                        "notes",
+                        "followUp"));
+        String todo = keep(
+                "todos", submit("add-todo", null, path + "/todos", Map.of("repeats", "MONTHLY"), "title", "details"));
         String attachment = file("attachment");
         ids.put("documents", List.of(ids.get("documents").get(0), attachment));
-        client.post("director", "/api/comments/todos/" + todo, Map.of("text", mark("comment"), "files", List.of(attachment))).must(201);
+        client.post(
+                        "director",
+                        "/api/comments/todos/" + todo,
+                        Map.of("text", mark("comment"), "files", List.of(attachment)))
+                .must(201);
     }
 
     /** @param about the record that the form belongs to, or null for the initiative */

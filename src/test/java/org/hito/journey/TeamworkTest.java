@@ -140,21 +140,32 @@ class TeamworkTest extends ProjectJourney {
         assertThat(response.getRedirectedUrl()).isEqualTo(todo + "#team-comments");
         assertThat(notified("/comments" + todo)).containsExactly("secretary");
         assertThat(page("auditor", todo)).contains("cotizacion-tarima.pdf").doesNotContain("comment-form");
-        String file = "/api/documents/" + client.get("director", "/api/comments" + todo).body().at("/items/0/files/0").asString();
+        String file = "/api/documents/"
+                + client.get("director", "/api/comments" + todo)
+                        .body()
+                        .at("/items/0/files/0")
+                        .asString();
         client.get("secretary", file).must(200);
         client.get("auditor", file).must(200);
         client.get("council1", file).must(404);
-        assertThat(client.get("council1", "/api/initiatives/" + initiative + "/history").must(200).raw().body()).doesNotContain("cotizacion-tarima");
+        assertThat(client.get("council1", "/api/initiatives/" + initiative + "/history")
+                        .must(200)
+                        .raw()
+                        .body())
+                .doesNotContain("cotizacion-tarima");
     }
 
     @Test
     void aRejectedFileKeepsTheTextAndARejectedTextKeepsTheFile() throws Exception {
         String todo = assign("Cotizar");
 
-        assertThat(attach(todo, "Va la oferta", "oferta.exe").getContentAsString()).contains("Va la oferta", "#comment-files");
+        assertThat(attach(todo, "Va la oferta", "oferta.exe").getContentAsString())
+                .contains("Va la oferta", "#comment-files");
         assertThat(attach(todo, " ", "oferta.pdf").getContentAsString()).contains("oferta.pdf", "name=\"files\"");
-        client.post("director", "/api/comments" + todo, Map.of("text", "Hola", "files", List.of(initiative))).must(422);
-        assertThat(client.get("director", "/api/comments" + todo).body().path("items")).isEmpty();
+        client.post("director", "/api/comments" + todo, Map.of("text", "Hola", "files", List.of(initiative)))
+                .must(422);
+        assertThat(client.get("director", "/api/comments" + todo).body().path("items"))
+                .isEmpty();
     }
 
     @Test
@@ -163,7 +174,8 @@ class TeamworkTest extends ProjectJourney {
         String first = assign("Boletín");
         repeat(first, year + "-03-31", "MONTHLY");
         // A client that does not know the field leaves the recurrence unchanged.
-        client.post("director", "/api" + first + "/edit", form("Boletín mensual", "professional", year + "-03-31")).must(200);
+        client.post("director", "/api" + first + "/edit", form("Boletín mensual", "professional", year + "-03-31"))
+                .must(200);
 
         for (String step : List.of("/complete", "/reopen", "/complete")) {
             client.ask("professional", "POST", "/api" + first + step).must(200);
@@ -200,8 +212,13 @@ class TeamworkTest extends ProjectJourney {
     }
 
     private MockHttpServletResponse attach(String subject, String text, String fileName) throws Exception {
-        return mvc.perform(MockMvcRequestBuilders.multipart("/comments" + subject).file(new MockMultipartFile("attachment", fileName, null, ApiClient.PDF))
-                .param("text", text).param("back", subject).with(as.visitor("director"))).andReturn().getResponse();
+        return mvc.perform(MockMvcRequestBuilders.multipart("/comments" + subject)
+                        .file(new MockMultipartFile("attachment", fileName, null, ApiClient.PDF))
+                        .param("text", text)
+                        .param("back", subject)
+                        .with(as.visitor("director")))
+                .andReturn()
+                .getResponse();
     }
 
     private void repeat(String todo, String due, String repeats) {

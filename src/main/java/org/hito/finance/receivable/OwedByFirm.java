@@ -34,7 +34,14 @@ class OwedByFirm implements AboutOrganisation {
     private final Initiatives initiatives;
     private final TeamAccess team;
 
-    OwedByFirm(ChargeTable table, SettledThings settled, Amounts amounts, Moments moments, MessageSource messages, Initiatives initiatives, TeamAccess team) {
+    OwedByFirm(
+            ChargeTable table,
+            SettledThings settled,
+            Amounts amounts,
+            Moments moments,
+            MessageSource messages,
+            Initiatives initiatives,
+            TeamAccess team) {
         this.table = table;
         this.settled = settled;
         this.amounts = amounts;
@@ -46,7 +53,9 @@ class OwedByFirm implements AboutOrganisation {
 
     @Override
     public Optional<Section> about(Organisation organisation) {
-        List<Charge> readable = table.ofFirm(organisation.id()).stream().filter(it -> team.readsConfidential(initiatives.get(it.initiative()))).toList();
+        List<Charge> readable = table.ofFirm(organisation.id()).stream()
+                .filter(it -> team.readsConfidential(initiatives.get(it.initiative())))
+                .toList();
         return section(readable, "charge.of-firm", it -> line(it, "/charges/" + it.id()));
     }
 
@@ -87,7 +96,12 @@ class OwedByFirm implements AboutOrganisation {
 
     private Line line(Charge it, @Nullable String path) {
         if (it.settled()) {
-            return new Line(it.serviceName(), text("charge.line.paid", amounts.of(it.paid(), it.currency())), "PAID", path, it.day());
+            return new Line(
+                    it.serviceName(),
+                    text("charge.line.paid", amounts.of(it.paid(), it.currency())),
+                    "PAID",
+                    path,
+                    it.day());
         }
         String owed =
                 text(words(it), amounts.of(it.left(), it.currency()), moments.day(it.day()), moments.day(it.payBy()));
@@ -96,7 +110,8 @@ class OwedByFirm implements AboutOrganisation {
                 it.serviceName(),
                 collector == null ? owed : owed + ". " + collector,
                 it.overdue() ? "LATE" : null,
-                path, it.day());
+                path,
+                it.day());
     }
 
     private static String words(Charge it) {

@@ -37,7 +37,13 @@ class AbroadOfFirm implements AboutOrganisation {
     @Override
     public List<String> summary(Section section) {
         String markets = section.told();
-        return markets == null ? List.of(text("glance.exports", 0)) : List.of(text("glance.exports", Integer.valueOf(section.figures().get(0).number())), markets);
+        return markets == null
+                ? List.of(text("glance.exports", 0))
+                : List.of(
+                        text(
+                                "glance.exports",
+                                Integer.valueOf(section.figures().get(0).number())),
+                        markets);
     }
 
     private Optional<Section> section(List<MarketStep> steps, boolean led) {

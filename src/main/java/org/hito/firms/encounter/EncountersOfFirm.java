@@ -25,11 +25,21 @@ class EncountersOfFirm implements AboutOrganisation {
 
     @Override
     public List<TimelineEntry> timeline(Organisation organisation) {
-        return guests.ofFirm(organisation.id()).stream().filter(it -> encounters.sees(it.initiative())).map(this::entry).toList();
+        return guests.ofFirm(organisation.id()).stream()
+                .filter(it -> encounters.sees(it.initiative()))
+                .map(this::entry)
+                .toList();
     }
 
     private TimelineEntry entry(GuestTable.Attendance it) {
-        return new TimelineEntry(TimelineKind.EVENTS, messages.getMessage("EncounterKind." + it.kind(), null, LocaleContextHolder.getLocale()),
-                new Line(it.name(), it.place(), it.guest().standing().name(), "/encounters/" + it.encounter(), it.day()));
+        return new TimelineEntry(
+                TimelineKind.EVENTS,
+                messages.getMessage("EncounterKind." + it.kind(), null, LocaleContextHolder.getLocale()),
+                new Line(
+                        it.name(),
+                        it.place(),
+                        it.guest().standing().name(),
+                        "/encounters/" + it.encounter(),
+                        it.day()));
     }
 }

@@ -64,7 +64,14 @@ class GuestTable {
     }
 
     /** An event, and how one firm took part in it. */
-    record Attendance(UUID encounter, UUID initiative, EncounterKind kind, String name, String place, LocalDate day, Guest guest) {}
+    record Attendance(
+            UUID encounter,
+            UUID initiative,
+            EncounterKind kind,
+            String name,
+            String place,
+            LocalDate day,
+            Guest guest) {}
 
     /** The events that a firm attended or was invited to, unless they were called off. */
     List<Attendance> ofFirm(UUID firm) {
@@ -72,9 +79,19 @@ class GuestTable {
                 """
                 SELECT it.*, e.initiative, e.kind, e.name, e.place, e.first_day
                 FROM (%s WHERE g.%s %s) it JOIN encounter e ON e.id = it.encounter WHERE e.status <> :off
-                """.formatted(SELECT, FIRM, ORDER);
-        return jdbc.sql(sql).param("firm", firm).param("off", EncounterStatus.CALLED_OFF.name())
-                .query((row, n) -> new Attendance(row.getObject("encounter", UUID.class), row.getObject("initiative", UUID.class), EncounterKind.valueOf(row.getString("kind")), row.getString("name"), row.getString("place"), row.getObject("first_day", LocalDate.class), ROW.mapRow(row, n)))
+                """
+                        .formatted(SELECT, FIRM, ORDER);
+        return jdbc.sql(sql)
+                .param("firm", firm)
+                .param("off", EncounterStatus.CALLED_OFF.name())
+                .query((row, n) -> new Attendance(
+                        row.getObject("encounter", UUID.class),
+                        row.getObject("initiative", UUID.class),
+                        EncounterKind.valueOf(row.getString("kind")),
+                        row.getString("name"),
+                        row.getString("place"),
+                        row.getObject("first_day", LocalDate.class),
+                        ROW.mapRow(row, n)))
                 .list();
     }
 

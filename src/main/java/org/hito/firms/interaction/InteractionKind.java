@@ -1,4 +1,7 @@
 package org.hito.firms.interaction;
 
 /** How the team was in touch with a firm. */
-public enum InteractionKind { VISIT, CALL }
+public enum InteractionKind {
+    VISIT,
+    CALL
+}

@@ -26,14 +26,20 @@ class InteractionRecords implements RecordDeclaration {
 
     private static final String RECORDED = "business.interaction-recorded";
 
-    static final RecordType<Interaction> TYPE = RecordType.simple("interaction", "business_interaction", Interaction::initiative)
+    static final RecordType<Interaction> TYPE = RecordType.simple(
+                    "interaction", "business_interaction", Interaction::initiative)
             .readableBy(ReadRule.TEAM)
             .listedOn("/initiatives/{id}/interactions")
             .page("/interactions/{id}")
             .titledBy("subject")
-            .shownOn(PageContent.compared("/actors/{id}", "SELECT 'initiative:' || initiative, id::text FROM business_interaction WHERE organisation = :id", "interaction"))
+            .shownOn(PageContent.compared(
+                    "/actors/{id}",
+                    "SELECT 'initiative:' || initiative, id::text FROM business_interaction WHERE organisation = :id",
+                    "interaction"))
             .searchable(Searchable.of("interaction", "business_interaction it", "it.subject", "/interactions/{it.id}")
-                    .matching("it.subject || ' ' || it.notes").noting("(SELECT name FROM organisation_view WHERE id = it.organisation)").dated("it.day"))
+                    .matching("it.subject || ' ' || it.notes")
+                    .noting("(SELECT name FROM organisation_view WHERE id = it.organisation)")
+                    .dated("it.day"))
             .liveTable("interactions")
             .events(RECORDED)
             .amendable("interaction", "business.interaction-corrected", "business.interaction-annulled")
@@ -61,12 +67,17 @@ class InteractionRecords implements RecordDeclaration {
 
     /** A team also visits institutions, and firms that it has not admitted yet. */
     private static FormPrefill options(List<RegisteredActor> participants) {
-        List<FormOption> firms = participants.stream().map(it -> new FormOption(it.organisation().toString(), it.actor().name())).distinct().toList();
+        List<FormOption> firms = participants.stream()
+                .map(it ->
+                        new FormOption(it.organisation().toString(), it.actor().name()))
+                .distinct()
+                .toList();
         return new FormPrefill(null, Map.of("firms", firms));
     }
 
     private static List<FieldError> checkFollowUp(Answers answers) {
-        return answers.notBefore(RecordInteraction.FOLLOW_UP_DUE, answers.day("day").orElse(LocalDate.MIN));
+        return answers.notBefore(
+                RecordInteraction.FOLLOW_UP_DUE, answers.day("day").orElse(LocalDate.MIN));
     }
 
     @Override

@@ -32,7 +32,13 @@ public class InteractionsOfFirm implements AboutOrganisation {
     private final CommunityCalendar calendar;
     private final MessageSource messages;
 
-    InteractionsOfFirm(Register<Interaction> interactions, Organisations organisations, RecordAccess records, InitiativeAccess access, CommunityCalendar calendar, MessageSource messages) {
+    InteractionsOfFirm(
+            Register<Interaction> interactions,
+            Organisations organisations,
+            RecordAccess records,
+            InitiativeAccess access,
+            CommunityCalendar calendar,
+            MessageSource messages) {
         this.interactions = interactions;
         this.organisations = organisations;
         this.records = records;
@@ -45,19 +51,23 @@ public class InteractionsOfFirm implements AboutOrganisation {
     public List<TimelineEntry> timeline(Organisation organisation) {
         return interactions.store().where("it.organisation = ? ORDER BY it.day DESC, it.id", organisation.id()).stream()
                 .filter(it -> records.mayRead(InteractionRecords.TYPE, it.initiative()))
-                .map(this::entry).toList();
+                .map(this::entry)
+                .toList();
     }
 
     /** For the fragment {@code business/interaction :: quick-form}. */
     public QuickForm quickForm(Organisation organisation) {
         List<Initiative> writable = organisations.initiatives(organisation).stream()
-                .filter(it -> access.sight(it) == InitiativeAccess.Sight.TEAM && it.status().work().isGranted()).toList();
+                .filter(it -> access.sight(it) == InitiativeAccess.Sight.TEAM
+                        && it.status().work().isGranted())
+                .toList();
         return new QuickForm(writable, List.of(InteractionKind.values()), calendar.today());
     }
 
     private TimelineEntry entry(Interaction it) {
         String kind = messages.getMessage("InteractionKind." + it.kind(), null, LocaleContextHolder.getLocale());
-        Line line = new Line(it.subject(), it.notes().isEmpty() ? null : it.notes(), null, interactions.page(it), it.day());
+        Line line =
+                new Line(it.subject(), it.notes().isEmpty() ? null : it.notes(), null, interactions.page(it), it.day());
         return new TimelineEntry(TimelineKind.INTERACTIONS, kind + " · " + it.personName(), line);
     }
 }

@@ -45,7 +45,11 @@ class RecordInteraction extends AddRecord<Initiative, Interaction> {
         Optional<String> title = answers.text("followUp").filter(it -> !it.isBlank());
         Optional<LocalDate> due = answers.day(FOLLOW_UP_DUE);
         if (title.isPresent() || due.isPresent()) {
-            todos.addFollowUp(initiative.id(), added.organisation(), title.orElse(added.subject()), due.orElse(calendar.today().plusWeeks(1)));
+            todos.addFollowUp(
+                    initiative.id(),
+                    added.organisation(),
+                    title.orElse(added.subject()),
+                    due.orElse(calendar.today().plusWeeks(1)));
         }
         return added;
     }

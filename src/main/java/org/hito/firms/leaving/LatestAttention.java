@@ -26,6 +26,8 @@ class LatestAttention implements FirmEvents {
                           SELECT organisation, day FROM business_interaction WHERE initiative = :id) attention
                         GROUP BY organisation
                         """)
-                .param("id", initiative).query(Rows.of(FirmEvent.class)).list();
+                .param("id", initiative)
+                .query(Rows.of(FirmEvent.class))
+                .list();
     }
 }

@@ -41,7 +41,9 @@ class NetworksOfFirm implements AboutOrganisation {
 
     @Override
     public List<String> summary(Section section) {
-        return List.of(text("glance.networks", section.lines().stream().filter(it -> it.status() == null).count()));
+        return List.of(text(
+                "glance.networks",
+                section.lines().stream().filter(it -> it.status() == null).count()));
     }
 
     private Optional<Section> section(List<FirmNetwork> all, UUID firm, Function<FirmNetwork, @Nullable String> path) {

@@ -36,11 +36,6 @@ class ServiceHistoryAdapter implements ServiceHistory {
     }
 
     private Line line(ServiceDelivery it) {
-        return new Line(
-                it.serviceName(),
-                it.initiativeName() ,
-                null,
-                "/services/" + it.service(),
-                it.day());
+        return new Line(it.serviceName(), it.initiativeName(), null, "/services/" + it.service(), it.day());
     }
 }

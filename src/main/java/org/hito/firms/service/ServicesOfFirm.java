@@ -36,7 +36,7 @@ class ServicesOfFirm implements AboutOrganisation {
     }
 
     private Line line(ServiceDelivery it) {
-        return new Line(it.serviceName(), it.initiativeName() , null, null, it.day());
+        return new Line(it.serviceName(), it.initiativeName(), null, null, it.day());
     }
 
     private String text(String key, Object... args) {

@@ -17,7 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param ongoing entries without a date, or with a future one
  * @param timeline the other entries, newest first
  */
-public record FirmProfile(List<AboutOrganisation.Section> sections, Map<TimelineKind, List<String>> summary, List<TimelineEntry> ongoing, List<TimelineEntry> timeline) {
+public record FirmProfile(
+        List<AboutOrganisation.Section> sections,
+        Map<TimelineKind, List<String>> summary,
+        List<TimelineEntry> ongoing,
+        List<TimelineEntry> timeline) {
 
     private static final int PAGE_SIZE = 20;
 
@@ -30,7 +34,14 @@ public record FirmProfile(List<AboutOrganisation.Section> sections, Map<Timeline
     public TimelinePage page(@Nullable TimelineKind kind, @Nullable String after) {
         Cursor cursor = Cursor.parse(after, 1);
         long skipped = cursor == null ? 0 : Math.max(0, cursor.number(0));
-        List<TimelineEntry> entries = timeline.stream().filter(it -> kind == null || it.kind() == kind).skip(skipped).limit(PAGE_SIZE + 1).toList();
-        return new TimelinePage(timeline.stream().map(TimelineEntry::kind).distinct().sorted().toList(), kind, PageOf.cut(entries, PAGE_SIZE, last -> Cursor.of(skipped + PAGE_SIZE)));
+        List<TimelineEntry> entries = timeline.stream()
+                .filter(it -> kind == null || it.kind() == kind)
+                .skip(skipped)
+                .limit(PAGE_SIZE + 1)
+                .toList();
+        return new TimelinePage(
+                timeline.stream().map(TimelineEntry::kind).distinct().sorted().toList(),
+                kind,
+                PageOf.cut(entries, PAGE_SIZE, last -> Cursor.of(skipped + PAGE_SIZE)));
     }
 }

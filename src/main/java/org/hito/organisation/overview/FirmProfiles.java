@@ -31,7 +31,12 @@ public class FirmProfiles {
 
     private static final int NAMED_PARTNERS = 3;
     private static final AboutOrganisation DEFAULTS = new AboutOrganisation() {};
-    private static final List<TimelineKind> SUMMARISED = List.of(TimelineKind.NEEDS, TimelineKind.SERVICES, TimelineKind.SALES, TimelineKind.MONEY, TimelineKind.PARTNERSHIPS);
+    private static final List<TimelineKind> SUMMARISED = List.of(
+            TimelineKind.NEEDS,
+            TimelineKind.SERVICES,
+            TimelineKind.SALES,
+            TimelineKind.MONEY,
+            TimelineKind.PARTNERSHIPS);
 
     private record Part(Section section, TimelineKind kind, List<String> summary) {
 
@@ -57,7 +62,8 @@ public class FirmProfiles {
     /** @param loaded sections that the caller has read itself */
     public FirmProfile of(Organisation organisation, List<Section> loaded) {
         return profile(
-                Stream.concat(loaded.stream().map(it -> new Part(DEFAULTS, it)), parts(it -> it.about(organisation))).toList(),
+                Stream.concat(loaded.stream().map(it -> new Part(DEFAULTS, it)), parts(it -> it.about(organisation)))
+                        .toList(),
                 sources.orderedStream().flatMap(it -> it.timeline(organisation).stream()));
     }
 
@@ -68,7 +74,9 @@ public class FirmProfiles {
 
     /** Warnings that the organisation may leave. */
     public List<String> signs(Organisation organisation) {
-        return sources.orderedStream().flatMap(it -> it.signs(organisation).stream()).toList();
+        return sources.orderedStream()
+                .flatMap(it -> it.signs(organisation).stream())
+                .toList();
     }
 
     private Stream<Part> parts(Function<AboutOrganisation, Optional<Section>> read) {
@@ -76,16 +84,23 @@ public class FirmProfiles {
     }
 
     private FirmProfile profile(List<Part> parts, Stream<TimelineEntry> further) {
-        List<TimelineEntry> entries = Stream.concat(further, parts.stream().flatMap(Part::entries)).toList();
+        List<TimelineEntry> entries =
+                Stream.concat(further, parts.stream().flatMap(Part::entries)).toList();
         Predicate<TimelineEntry> ongoing = it -> calendar.ahead(day(it));
         Comparator<TimelineEntry> byDay = Comparator.comparing(FirmProfiles::day);
         Map<TimelineKind, List<String>> summary = new EnumMap<>(TimelineKind.class);
         SUMMARISED.forEach(kind -> summary.put(kind, summary(kind, parts)));
         return new FirmProfile(
-                parts.stream().map(Part::section).sorted(Comparator.comparing(Section::topic)).toList(),
+                parts.stream()
+                        .map(Part::section)
+                        .sorted(Comparator.comparing(Section::topic))
+                        .toList(),
                 summary,
                 entries.stream().filter(ongoing).sorted(byDay).toList(),
-                entries.stream().filter(ongoing.negate()).sorted(byDay.reversed()).toList());
+                entries.stream()
+                        .filter(ongoing.negate())
+                        .sorted(byDay.reversed())
+                        .toList());
     }
 
     private static LocalDate day(TimelineEntry entry) {
@@ -94,17 +109,24 @@ public class FirmProfiles {
 
     private List<String> summary(TimelineKind kind, List<Part> parts) {
         Stream<String> phrases = parts.stream().filter(it -> it.kind() == kind).flatMap(it -> it.summary().stream());
-        return (kind == TimelineKind.PARTNERSHIPS ? Stream.concat(phrases, partners(parts).stream()) : phrases).toList();
+        return (kind == TimelineKind.PARTNERSHIPS ? Stream.concat(phrases, partners(parts).stream()) : phrases)
+                .toList();
     }
 
     /** Names the organisations that it works with most often. */
     private Optional<String> partners(List<Part> parts) {
-        Map<String, List<String>> byName = parts.stream().flatMap(it -> it.section().others().stream()).map(Other::name)
+        Map<String, List<String>> byName = parts.stream()
+                .flatMap(it -> it.section().others().stream())
+                .map(Other::name)
                 .collect(Collectors.groupingBy(PlainName::of, LinkedHashMap::new, Collectors.toList()));
         if (byName.isEmpty()) {
             return Optional.empty();
         }
-        String names = byName.values().stream().sorted(Comparator.comparingInt(it -> -it.size())).limit(NAMED_PARTNERS).map(it -> it.get(0)).collect(Collectors.joining(", "));
+        String names = byName.values().stream()
+                .sorted(Comparator.comparingInt(it -> -it.size()))
+                .limit(NAMED_PARTNERS)
+                .map(it -> it.get(0))
+                .collect(Collectors.joining(", "));
         Object[] arguments = {names, Math.max(0, byName.size() - NAMED_PARTNERS)};
         return Optional.of(messages.getMessage("glance.partners", arguments, LocaleContextHolder.getLocale()));
     }

@@ -90,7 +90,9 @@ public interface AboutOrganisation {
 
     /** The phrases that summarise a section of this component. */
     default List<String> summary(Section section) {
-        return section.figures().stream().map(it -> it.number() + " " + it.label()).toList();
+        return section.figures().stream()
+                .map(it -> it.number() + " " + it.label())
+                .toList();
     }
 
     /** What whoever works with it should know before anything else, each in a sentence. */

@@ -39,7 +39,9 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
      * @param files ids of documents of the initiative
      */
     public record TeamCommentInput(
-            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String text, @Nullable List<String> mentions, @Nullable List<String> files) {}
+            @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String text,
+            @Nullable List<String> mentions,
+            @Nullable List<String> files) {}
 
     private final TeamCommentTable table;
     private final Colleagues colleagues;
@@ -48,7 +50,13 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
     private final Clock clock;
     private final Documents documents;
 
-    AddComment(TeamCommentTable table, Colleagues colleagues, Trail trail, CurrentActor actor, Clock clock, Documents documents) {
+    AddComment(
+            TeamCommentTable table,
+            Colleagues colleagues,
+            Trail trail,
+            CurrentActor actor,
+            Clock clock,
+            Documents documents) {
         this.table = table;
         this.colleagues = colleagues;
         this.trail = trail;
@@ -77,8 +85,11 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
                 .filter(it -> chosen.contains(it.username()) || named.contains(it))
                 .map(Colleague::id)
                 .toList();
-        TeamComment comment = table.add(subject, text, mentioned, List.copyOf(evidence.keySet()), actor.person(), clock.instant());
-        trail.record(TeamworkRecords.COMMENTS.entry(TeamworkRecords.COMMENTED, comment).evidence(evidence));
+        TeamComment comment =
+                table.add(subject, text, mentioned, List.copyOf(evidence.keySet()), actor.person(), clock.instant());
+        trail.record(TeamworkRecords.COMMENTS
+                .entry(TeamworkRecords.COMMENTED, comment)
+                .evidence(evidence));
         colleagues.send("comment.mentioned", subject.initiative(), mentioned, subject.title(), subject.thread());
         return comment;
     }
@@ -86,7 +97,8 @@ public class AddComment implements InputCommand<CommentSubject, AddComment.TeamC
     /** The hashes of the attached files, by id. */
     private Map<String, String> evidence(CommentSubject subject, List<String> files, InputCheck check) {
         if (files.size() > MAX_FILES) {
-            check.add(new FieldError("files", "max", Map.of("kind", "files", "limit", MAX_FILES, "actual", files.size())));
+            check.add(new FieldError(
+                    "files", "max", Map.of("kind", "files", "limit", MAX_FILES, "actual", files.size())));
             return Map.of();
         }
         Map<String, String> hashes = documents.views(subject.initiative(), files).stream()

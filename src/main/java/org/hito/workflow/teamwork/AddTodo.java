@@ -53,7 +53,15 @@ public class AddTodo implements FormCommand<Initiative, Todo> {
     @Override
     public Todo execute(Initiative initiative, FormInput input) {
         AddTodoForm form = input.validate(AddTodoForm.class, answers -> answers.notBefore("due", calendar.today()));
-        Todo todo = writer.add(new NewTodo(initiative.id(), form.title(), Objects.requireNonNullElse(form.details(), ""), UUID.fromString(form.assignee()), new Recurrence.Occurrence(form.due(), null), Recurrence.ofOption(form.repeats()), null, actor.person()));
+        Todo todo = writer.add(new NewTodo(
+                initiative.id(),
+                form.title(),
+                Objects.requireNonNullElse(form.details(), ""),
+                UUID.fromString(form.assignee()),
+                new Recurrence.Occurrence(form.due(), null),
+                Recurrence.ofOption(form.repeats()),
+                null,
+                actor.person()));
         colleagues.send("todo.assigned", todo.initiative(), Set.of(todo.assignee()), todo.title(), todo.path());
         return todo;
     }

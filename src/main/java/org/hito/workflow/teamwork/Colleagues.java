@@ -34,7 +34,14 @@ public class Colleagues {
     private final CurrentActor actor;
     private final JdbcClient jdbc;
 
-    Colleagues(Team team, Initiatives initiatives, People people, Notices notices, ApplicationEventPublisher events, CurrentActor actor, JdbcClient jdbc) {
+    Colleagues(
+            Team team,
+            Initiatives initiatives,
+            People people,
+            Notices notices,
+            ApplicationEventPublisher events,
+            CurrentActor actor,
+            JdbcClient jdbc) {
         this.team = team;
         this.initiatives = initiatives;
         this.people = people;
@@ -58,8 +65,11 @@ public class Colleagues {
                         """
                         SELECT DISTINCT p.id, p.username, p.display_name FROM %s m JOIN person_view p ON p.id = m.person
                         WHERE m.initiative = ? AND m.role <> 'SERVICE_ACCOUNT' AND p.enabled ORDER BY p.display_name
-                        """.formatted(Team.TODAY))
-                .param(initiative).query(Rows.of(Colleague.class)).list();
+                        """
+                                .formatted(Team.TODAY))
+                .param(initiative)
+                .query(Rows.of(Colleague.class))
+                .list();
     }
 
     boolean mayRead(UUID initiative) {

@@ -11,10 +11,18 @@ import org.springframework.util.unit.DataSize;
  * @param thread the path that lists all comments and receives new ones
  * @param colleagues those whom the current user can mention
  */
-public record Conversation(String thread, PageOf<TeamComment> comments, List<DocumentView> files, boolean mayComment, List<Colleague> colleagues, DataSize maxFileSize) {
+public record Conversation(
+        String thread,
+        PageOf<TeamComment> comments,
+        List<DocumentView> files,
+        boolean mayComment,
+        List<Colleague> colleagues,
+        DataSize maxFileSize) {
 
     public List<DocumentView> filesOf(TeamComment comment) {
-        return files.stream().filter(it -> comment.files().contains(it.id().toString())).toList();
+        return files.stream()
+                .filter(it -> comment.files().contains(it.id().toString()))
+                .toList();
     }
 
     public int maxLength() {

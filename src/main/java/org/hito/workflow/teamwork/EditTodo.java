@@ -57,7 +57,8 @@ public class EditTodo implements FormCommand<Todo, Todo>, Edit<Todo> {
                 .put("title", todo.title())
                 .put("assignee", todo.assignee().toString())
                 .put("due", todo.due().toString())
-                .put("details", todo.details()).put("repeats", Objects.toString(todo.repeats(), Recurrence.NEVER));
+                .put("details", todo.details())
+                .put("repeats", Objects.toString(todo.repeats(), Recurrence.NEVER));
         return new FormPrefill(data, todos.formOptions(todo.initiative()));
     }
 

@@ -18,7 +18,8 @@ final class Mentions {
 
     /** The longest name after each at sign wins. An email address mentions nobody, and neither does a first name that two colleagues share. */
     static Set<Colleague> in(String text, List<Colleague> team) {
-        Map<String, List<Colleague>> byName = groupBy(team, it -> it.displayName().replaceFirst(" .*", ""));
+        Map<String, List<Colleague>> byName =
+                groupBy(team, it -> it.displayName().replaceFirst(" .*", ""));
         byName.values().removeIf(it -> it.size() > 1);
         byName.putAll(groupBy(team, Colleague::displayName));
         byName.putAll(groupBy(team, Colleague::username));
@@ -34,10 +35,13 @@ final class Mentions {
     }
 
     private static Map<String, List<Colleague>> groupBy(List<Colleague> team, Function<Colleague, String> name) {
-        return team.stream().collect(Collectors.groupingBy(name.andThen(Mentions::fold), HashMap::new, Collectors.toList()));
+        return team.stream()
+                .collect(Collectors.groupingBy(name.andThen(Mentions::fold), HashMap::new, Collectors.toList()));
     }
 
     private static String fold(String text) {
-        return Normalizer.normalize(text, Normalizer.Form.NFD).replaceAll("\\p{M}", "").toLowerCase(Locale.ROOT);
+        return Normalizer.normalize(text, Normalizer.Form.NFD)
+                .replaceAll("\\p{M}", "")
+                .toLowerCase(Locale.ROOT);
     }
 }

@@ -17,7 +17,8 @@ public record TeamComment(
         UUID subject,
         String subjectTitle,
         String text,
-        List<String> mentionedNames, List<String> files,
+        List<String> mentionedNames,
+        List<String> files,
         UUID author,
         String authorName,
         Instant at) {

@@ -62,7 +62,8 @@ class TeamCommentTable {
         return PageOf.cut(rows, limit, it -> Cursor.of(it.at(), it.id()));
     }
 
-    TeamComment add(CommentSubject subject, String text, List<UUID> mentioned, List<String> files, UUID author, Instant at) {
+    TeamComment add(
+            CommentSubject subject, String text, List<UUID> mentioned, List<String> files, UUID author, Instant at) {
         UUID id = UUID.randomUUID();
         jdbc.sql(
                         """
@@ -78,7 +79,8 @@ class TeamCommentTable {
                         text,
                         author,
                         Timestamp.from(at))
-                .param(mentioned.toArray(UUID[]::new)).param(files.toArray(String[]::new))
+                .param(mentioned.toArray(UUID[]::new))
+                .param(files.toArray(String[]::new))
                 .update();
         return jdbc.sql(SELECT + "WHERE c.id = ?").param(id).query(ROW).single();
     }

@@ -35,7 +35,15 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
     private final Documents documents;
     private final MultipartProperties uploads;
 
-    TeamComments(List<Commentable> kinds, TeamCommentTable table, Colleagues colleagues, RecordAccess access, Team team, CurrentActor actor, Documents documents, MultipartProperties uploads) {
+    TeamComments(
+            List<Commentable> kinds,
+            TeamCommentTable table,
+            Colleagues colleagues,
+            RecordAccess access,
+            Team team,
+            CurrentActor actor,
+            Documents documents,
+            MultipartProperties uploads) {
         this.kinds = kinds;
         this.table = table;
         this.colleagues = colleagues;
@@ -104,10 +112,16 @@ public class TeamComments implements SubjectLoader<CommentSubject> {
     }
 
     private Conversation conversation(String thread, UUID initiative, PageOf<TeamComment> comments) {
-        List<String> files = comments.items().stream().flatMap(it -> it.files().stream()).toList();
+        List<String> files =
+                comments.items().stream().flatMap(it -> it.files().stream()).toList();
         boolean mayComment = mayWrite(initiative);
-        List<Colleague> others = mayComment ? colleagues.mentionable(initiative).stream().filter(it -> !it.id().equals(actor.person())).toList() : List.of();
-        return new Conversation(thread, comments, documents.views(initiative, files), mayComment, others, uploads.getMaxFileSize());
+        List<Colleague> others = mayComment
+                ? colleagues.mentionable(initiative).stream()
+                        .filter(it -> !it.id().equals(actor.person()))
+                        .toList()
+                : List.of();
+        return new Conversation(
+                thread, comments, documents.views(initiative, files), mayComment, others, uploads.getMaxFileSize());
     }
 
     @Override

@@ -34,7 +34,10 @@ class TeamworkRecords implements RecordDeclaration {
             .audited("owner", "assignee", Todo::assignee)
             .audited("due", "due", Todo::due)
             .audited("todoDone", "done", Todo::done)
-            .audited("todoCreator", "created_by", Todo::createdBy).auditedOrganisation("organisation", "organisation", Todo::organisation).audited("recurrence", "repeats", Todo::repeats).audited("todoRepeatDay", "repeat_day", Todo::repeatDay);
+            .audited("todoCreator", "created_by", Todo::createdBy)
+            .auditedOrganisation("organisation", "organisation", Todo::organisation)
+            .audited("recurrence", "repeats", Todo::repeats)
+            .audited("todoRepeatDay", "repeat_day", Todo::repeatDay);
 
     static final RecordType<TeamComment> COMMENTS = RecordType.simple(
                     "team-comment", "inbox_comment", TeamComment::initiative)
@@ -50,7 +53,8 @@ class TeamworkRecords implements RecordDeclaration {
             .audited("commentedKind", "subject_kind", TeamComment::subjectKind)
             .audited("commentedId", "subject", TeamComment::subject)
             .audited("commentedTitle", "subject_title", TeamComment::subjectTitle)
-            .audited("text", "text", TeamComment::text).auditedFiles("documents", "files", TeamComment::files)
+            .audited("text", "text", TeamComment::text)
+            .auditedFiles("documents", "files", TeamComment::files)
             .recordedBy("author");
 
     @Override

@@ -23,7 +23,10 @@ public record Todo(
         LocalDate due,
         boolean done,
         UUID createdBy,
-        String createdByName, @Nullable UUID organisation, @Nullable Recurrence repeats, @Nullable Integer repeatDay) {
+        String createdByName,
+        @Nullable UUID organisation,
+        @Nullable Recurrence repeats,
+        @Nullable Integer repeatDay) {
 
     Optional<Recurrence.Occurrence> next(LocalDate today) {
         return Optional.ofNullable(repeats).map(it -> it.next(new Recurrence.Occurrence(due, repeatDay), today));

@@ -65,8 +65,12 @@ class TodoTable {
 
     /** Only those that the current user may read. */
     List<Todo> openAbout(UUID organisation) {
-        return access.bindAtWork(jdbc.sql(ALL + "WHERE t.organisation = :id AND NOT t.done AND i.status <> 'CLOSED' AND " + InitiativeAccess.SEEN + " ORDER BY t.due, t.id"))
-                .param("id", organisation).query(ROW).list();
+        return access.bindAtWork(
+                        jdbc.sql(ALL + "WHERE t.organisation = :id AND NOT t.done AND i.status <> 'CLOSED' AND "
+                                + InitiativeAccess.SEEN + " ORDER BY t.due, t.id"))
+                .param("id", organisation)
+                .query(ROW)
+                .list();
     }
 
     Todo add(NewTodo todo) {
@@ -75,7 +79,16 @@ class TodoTable {
                 INSERT INTO inbox_todo (id, initiative, title, details, assignee, due, repeat_day, repeats, organisation, created_by, done)
                 VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, false)
                 """,
-                UUID.randomUUID(), todo.initiative(), todo.title(), todo.details(), todo.assignee(), todo.occurrence().due(), todo.occurrence().repeatDay(), name(todo.repeats()), todo.organisation(), todo.createdBy());
+                UUID.randomUUID(),
+                todo.initiative(),
+                todo.title(),
+                todo.details(),
+                todo.assignee(),
+                todo.occurrence().due(),
+                todo.occurrence().repeatDay(),
+                name(todo.repeats()),
+                todo.organisation(),
+                todo.createdBy());
     }
 
     Todo edit(UUID id, EditTodoForm form, @Nullable Recurrence repeats) {
@@ -84,7 +97,9 @@ class TodoTable {
                 form.title().strip(),
                 text(form.details()),
                 UUID.fromString(form.assignee()),
-                form.due(), name(repeats), id);
+                form.due(),
+                name(repeats),
+                id);
     }
 
     /** Gives the open to-dos of everybody but the remaining members to one person. */

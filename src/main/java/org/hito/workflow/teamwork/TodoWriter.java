@@ -31,7 +31,16 @@ public class TodoWriter {
 
     /** Adds the next occurrence of a to-do, if it repeats. */
     void addNext(Todo todo) {
-        todo.next(calendar.today()).ifPresent(next -> add(new NewTodo(todo.initiative(), todo.title(), todo.details(), todo.assignee(), next, todo.repeats(), todo.organisation(), todo.createdBy())));
+        todo.next(calendar.today())
+                .ifPresent(next -> add(new NewTodo(
+                        todo.initiative(),
+                        todo.title(),
+                        todo.details(),
+                        todo.assignee(),
+                        next,
+                        todo.repeats(),
+                        todo.organisation(),
+                        todo.createdBy())));
     }
 
     Todo add(NewTodo values) {

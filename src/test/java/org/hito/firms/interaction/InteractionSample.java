@@ -16,9 +16,16 @@ class InteractionSample implements RecordSample {
     @Override
     public Mistake prepare(MoneyScene scene) {
         String firm = scene.firm("Telares");
-        Map<String, Object> visit = Map.of("firm", firm, "kind", "VISIT", "day", scene.today, "subject", "Planta de Bello");
-        return new Mistake(() -> scene.submit(201, scene.path() + "/interactions", visit).path("id").asString(),
-                Map.of("subject", "Planta de Caldas"), id -> "/actors/" + firm, "Planta de Bello", "Planta de Caldas");
+        Map<String, Object> visit =
+                Map.of("firm", firm, "kind", "VISIT", "day", scene.today, "subject", "Planta de Bello");
+        return new Mistake(
+                () -> scene.submit(201, scene.path() + "/interactions", visit)
+                        .path("id")
+                        .asString(),
+                Map.of("subject", "Planta de Caldas"),
+                id -> "/actors/" + firm,
+                "Planta de Bello",
+                "Planta de Caldas");
     }
 
     @Override

@@ -46,11 +46,26 @@ class InteractionsTest {
         String form = "/initiatives/" + scene.stage.initiative() + "/interactions/new";
         assertThat(page("")).contains("action=\"" + form, "Sin registros", "Sin alianzas registradas");
 
-        scene.send(302, form, "firm", firm, "kind", "CALL", "day", scene.today, "subject", "<b>Crédito</b>", "followUp", "Enviar tasas", "followUpDue", "");
+        scene.send(
+                302,
+                form,
+                "firm",
+                firm,
+                "kind",
+                "CALL",
+                "day",
+                scene.today,
+                "subject",
+                "<b>Crédito</b>",
+                "followUp",
+                "Enviar tasas",
+                "followUpDue",
+                "");
 
         assertThat(page("")).containsSubsequence("Contactos", "Enviar tasas", "Llamada · ", "&lt;b&gt;Crédito");
         JsonNode todo = scene.get(scene.path() + "/todos").at("/items/0");
-        assertThat(todo.path("due").asString()).isEqualTo(scene.today.plusWeeks(1).toString());
+        assertThat(todo.path("due").asString())
+                .isEqualTo(scene.today.plusWeeks(1).toString());
         assertThat(scene.page("/todos/" + todo.path("id").asString())).contains("/actors/" + firm);
     }
 
@@ -60,7 +75,8 @@ class InteractionsTest {
         visit(422, "Bodega", scene.today, Map.of("followUpDue", scene.today.minusDays(1)));
         visit(422, "Oficina", scene.today.plusDays(3), Map.of());
 
-        assertThat(scene.get(scene.path() + "/interactions").findValuesAsString("subject")).containsExactly("Planta");
+        assertThat(scene.get(scene.path() + "/interactions").findValuesAsString("subject"))
+                .containsExactly("Planta");
         assertThat(scene.get(scene.path() + "/todos").path("items")).isEmpty();
     }
 
@@ -68,7 +84,10 @@ class InteractionsTest {
     void oneTimelineOrdersAllKindsByDateAndCanBeFiltered() {
         visit(201, "Segunda reunión", scene.today, Map.of());
         visit(201, "Primera reunión", scene.today.minusDays(9), Map.of());
-        scene.submit(201, scene.path() + "/needs", Map.of("firm", firm, "what", "Vender en Quito", "source", "VISIT", "saidOn", scene.today.minusDays(4)));
+        scene.submit(
+                201,
+                scene.path() + "/needs",
+                Map.of("firm", firm, "what", "Vender en Quito", "source", "VISIT", "saidOn", scene.today.minusDays(4)));
 
         assertThat(page("")).containsSubsequence("Segunda reunión", "Vender en Quito", "Primera reunión");
         assertThat(page("?kind=NEEDS")).contains("Vender en Quito").doesNotContain("Primera reunión");
@@ -90,9 +109,15 @@ class InteractionsTest {
         String id = visit(201, "Cierre de planta", scene.today, Map.of("followUp", "Buscar comprador"));
         CreationScene people = scene.bean(CreationScene.class);
 
-        assertThat(scene.api.page(people.person("auditor", "AUDITOR"), "/actors/" + firm)).contains("Cierre de planta", "Buscar comprador").doesNotContain("/interactions/new");
-        for (UUID outsider : List.of(people.chair(scene.stage), people.adviser(scene.stage), people.registered().director())) {
-            assertThat(scene.api.page(outsider, "/actors/" + firm)).doesNotContain("Cierre de planta", "Buscar comprador", "/interactions/new");
+        assertThat(scene.api.page(people.person("auditor", "AUDITOR"), "/actors/" + firm))
+                .contains("Cierre de planta", "Buscar comprador")
+                .doesNotContain("/interactions/new");
+        for (UUID outsider : List.of(
+                people.chair(scene.stage),
+                people.adviser(scene.stage),
+                people.registered().director())) {
+            assertThat(scene.api.page(outsider, "/actors/" + firm))
+                    .doesNotContain("Cierre de planta", "Buscar comprador", "/interactions/new");
             scene.api.call(404, outsider, "GET /api/interactions/" + id, null);
         }
     }
@@ -115,13 +140,17 @@ class InteractionsTest {
         scene.post(200, "/api/actors/" + survivor + "/merge", Map.of("other", firm, "grounds", "Son la misma."));
 
         assertThat(scene.page("/actors/" + survivor)).contains("Cierre de planta", "Buscar comprador");
-        assertThat(scene.bean(RecordCheck.class).in(Set.of(AuditStream.initiative(scene.stage.initiative())), Set.of("interaction", "todo"))).isEmpty();
+        assertThat(scene.bean(RecordCheck.class)
+                        .in(Set.of(AuditStream.initiative(scene.stage.initiative())), Set.of("interaction", "todo")))
+                .isEmpty();
     }
 
     private String visit(int status, String subject, LocalDate day, Map<String, Object> followUp) {
         Map<String, Object> data = new HashMap<>(followUp);
         data.putAll(Map.of("firm", firm, "kind", "VISIT", "day", day, "subject", subject));
-        return scene.submit(status, scene.path() + "/interactions", data).path("id").asString("");
+        return scene.submit(status, scene.path() + "/interactions", data)
+                .path("id")
+                .asString("");
     }
 
     private String page(String query) {

@@ -17,7 +17,8 @@ class MentionsTest {
             new Colleague(UUID.randomUUID(), "jgil", "José Gil"));
 
     @ParameterizedTest
-    @CsvSource({"Gracias @Ana Ruiz., aruiz", "@ana ruiz pena lo revisa, aruizp", "(@jose), jgil", "@ARUIZ revise, aruiz"})
+    @CsvSource({"Gracias @Ana Ruiz., aruiz", "@ana ruiz pena lo revisa, aruizp", "(@jose), jgil", "@ARUIZ revise, aruiz"
+    })
     void aNameMentionsOneColleague(String text, String username) {
         assertThat(Mentions.in(text, TEAM)).extracting(Colleague::username).containsExactly(username);
     }

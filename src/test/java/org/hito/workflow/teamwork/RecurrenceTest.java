@@ -32,7 +32,8 @@ class RecurrenceTest {
     void aLateCompletionSkipsTheMissedDates() {
         Occurrence january = new Occurrence(LocalDate.of(2027, 1, 31), null);
 
-        assertThat(Recurrence.MONTHLY.next(january, LocalDate.of(2027, 4, 30)).due()).isEqualTo("2027-05-31");
+        assertThat(Recurrence.MONTHLY.next(january, LocalDate.of(2027, 4, 30)).due())
+                .isEqualTo("2027-05-31");
     }
 
     @Test

@@ -78,13 +78,16 @@ class OwnFirmPages {
     record Waiting(FirmQuestion question, String initiative, List<Told> told) {}
 
     @GetMapping
-    String page(@RequestParam(required = false) @Nullable TimelineKind kind, @RequestParam(required = false) @Nullable String after, Model model) {
+    String page(
+            @RequestParam(required = false) @Nullable TimelineKind kind,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
         Organisation organisation = firm.get();
         model.addAttribute("organisation", organisation);
         model.addAttribute("directories", directory.initiativesOf(organisation.id()));
         FirmProfile profile = firm.profile();
-model.addAttribute("profile", profile);
-model.addAttribute("timeline", profile.page(kind, after));
+        model.addAttribute("profile", profile);
+        model.addAttribute("timeline", profile.page(kind, after));
         model.addAttribute("initiatives", firm.initiatives());
         model.addAttribute("encounters", firm.encounters());
         model.addAttribute(

@@ -31,8 +31,12 @@ public class ContactCards {
         if (!contacts.seen(organisation)) {
             return Optional.empty();
         }
-        List<ContactJson.Told> items = contacts.of(organisation.id()).stream().sorted(Comparator.comparing(Contact::status)).map(json::view).toList();
-        return Optional.of(new Cards(items, contacts.earlier(organisation.id()), !items.isEmpty() && invite.invites(organisation)));
+        List<ContactJson.Told> items = contacts.of(organisation.id()).stream()
+                .sorted(Comparator.comparing(Contact::status))
+                .map(json::view)
+                .toList();
+        return Optional.of(new Cards(
+                items, contacts.earlier(organisation.id()), !items.isEmpty() && invite.invites(organisation)));
     }
 
     public void requireRead(Organisation organisation) {

@@ -30,8 +30,6 @@ class ContactPages {
         this.commands = commands;
     }
 
-    
-
     /** A link to hand over is shown by this answer: what passes through a redirect is kept in the session. */
     @PostMapping("/contacts/{id}/invitation")
     String invite(@PathVariable String id, Model model, RedirectAttributes flash) {
@@ -43,7 +41,7 @@ class ContactPages {
         model.addAttribute(
                 "link", ServletUriComponentsBuilder.fromCurrentContextPath().toUriString() + made.path());
         model.addAttribute("organisation", organisations.get(made.contact().organisation()));
-return "actor/contact-link";
+        return "actor/contact-link";
     }
 
     /** Whoever reloads that answer, or changes its language, comes back to the contacts. */
@@ -51,8 +49,6 @@ return "actor/contact-link";
     String back(@PathVariable String id) {
         return "redirect:" + contacts.page(contacts.get(of(id)));
     }
-
-    
 
     private static UUID of(String id) {
         return Ids.of(id, "problem.contact-not-found");

@@ -47,7 +47,8 @@ class FirmPage {
      * @param after the cursor of the timeline
      * @param gave the cursor of the contributions, of which the timeline holds one page; {@code got} is that of the services
      */
-    record TimelineQuery(@Nullable TimelineKind kind, @Nullable String after, @Nullable String gave, @Nullable String got) {}
+    record TimelineQuery(
+            @Nullable TimelineKind kind, @Nullable String after, @Nullable String gave, @Nullable String got) {}
 
     private final Organisations organisations;
     private final FirmProfiles profiles;
@@ -61,7 +62,18 @@ class FirmPage {
     private final MessageSource messages;
     private final CommunityCalendar calendar;
 
-    FirmPage(Organisations organisations, FirmProfiles profiles, GivenAndReceived givenAndReceived, ContactCards contacts, Todos todos, Enrolments enrolments, EnrolmentViews enrolmentViews, OrganisationActivities activities, Commands commands, MessageSource messages, CommunityCalendar calendar) {
+    FirmPage(
+            Organisations organisations,
+            FirmProfiles profiles,
+            GivenAndReceived givenAndReceived,
+            ContactCards contacts,
+            Todos todos,
+            Enrolments enrolments,
+            EnrolmentViews enrolmentViews,
+            OrganisationActivities activities,
+            Commands commands,
+            MessageSource messages,
+            CommunityCalendar calendar) {
         this.organisations = organisations;
         this.profiles = profiles;
         this.givenAndReceived = givenAndReceived;
@@ -77,7 +89,8 @@ class FirmPage {
 
     /** Bookmarks may name the contacts, which only the team may open. */
     @GetMapping("/contacts")
-    String contacts(@PathVariable String id, @ModelAttribute TimelineQuery query, Model model, RedirectAttributes flash) {
+    String contacts(
+            @PathVariable String id, @ModelAttribute TimelineQuery query, Model model, RedirectAttributes flash) {
         contacts.requireRead(find(id));
         return page(id, query, model, flash);
     }
@@ -95,7 +108,7 @@ class FirmPage {
         model.addAttribute("contacts", contacts.of(organisation).orElse(null));
         model.addAttribute("todos", todos.openAbout(organisation.id()));
         model.addAttribute("today", calendar.today());
-model.addAttribute("signs", profiles.signs(organisation));
+        model.addAttribute("signs", profiles.signs(organisation));
         model.addAttribute("activity", activities.of(organisation));
         // Duplicates are listed for merging, which is impossible on a past date.
         model.addAttribute("similar", PastMoment.read() == null ? organisations.similar(organisation) : List.of());
@@ -118,16 +131,22 @@ model.addAttribute("signs", profiles.signs(organisation));
 
     private void addInitiatives(Organisation organisation, Model model) {
         List<Enrolment> enrolled = enrolments.ofFirm(organisation.id());
-        List<Initiative> others = organisations.initiatives(organisation).stream().filter(it -> enrolled.stream().noneMatch(of -> of.initiative().equals(it.id()))).toList();
-        model.addAttribute("enrolments", enrolled.stream().map(enrolmentViews::view).toList());
+        List<Initiative> others = organisations.initiatives(organisation).stream()
+                .filter(it -> enrolled.stream().noneMatch(of -> of.initiative().equals(it.id())))
+                .toList();
+        model.addAttribute(
+                "enrolments", enrolled.stream().map(enrolmentViews::view).toList());
         model.addAttribute("initiatives", others);
-        model.addAttribute("identity", enrolmentViews.named(enrolments.identity(organisation.id()).orElse(null)));
+        model.addAttribute(
+                "identity",
+                enrolmentViews.named(enrolments.identity(organisation.id()).orElse(null)));
     }
 
     /** Its tax id, kind and municipality, in one line. */
     private String who(Organisation it) {
         Locale locale = LocaleContextHolder.getLocale();
-        return Stream.of(it.taxId() == null ? "" : messages.getMessage("actor.tax-id", null, locale) + " " + it.taxId(),
+        return Stream.of(
+                        it.taxId() == null ? "" : messages.getMessage("actor.tax-id", null, locale) + " " + it.taxId(),
                         it.kind() == null
                                 ? messages.getMessage("actor.kind.unknown", null, locale)
                                 : messages.getMessage("ActorKind." + it.kind(), null, locale),

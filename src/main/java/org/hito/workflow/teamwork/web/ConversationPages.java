@@ -41,7 +41,8 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class ConversationPages {
 
     /** A rejected comment, which is shown again as it was typed. Its accepted files stay attached. */
-    record Draft(@Nullable String text, List<String> mentions, List<DocumentView> files, List<InvalidData.Error> errors) {}
+    record Draft(
+            @Nullable String text, List<String> mentions, List<DocumentView> files, List<InvalidData.Error> errors) {}
 
     private final TeamComments comments;
     private final AddComment addComment;
@@ -51,7 +52,14 @@ class ConversationPages {
     private final InitiativeFrames frames;
     private final MessageSource messages;
 
-    ConversationPages(TeamComments comments, AddComment addComment, Commands commands, UploadDocument uploads, Documents documents, InitiativeFrames frames, MessageSource messages) {
+    ConversationPages(
+            TeamComments comments,
+            AddComment addComment,
+            Commands commands,
+            UploadDocument uploads,
+            Documents documents,
+            InitiativeFrames frames,
+            MessageSource messages) {
         this.comments = comments;
         this.addComment = addComment;
         this.commands = commands;
@@ -62,30 +70,46 @@ class ConversationPages {
     }
 
     @GetMapping
-    String thread(@PathVariable String kind, @PathVariable String id, @RequestParam(required = false) @Nullable String after, Model model) {
+    String thread(
+            @PathVariable String kind,
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
         return show(comments.subject(kind, id), after, model);
     }
 
     /** @param back the page of the record, if the comment was written there */
     @PostMapping
-    String add(@PathVariable String kind, @PathVariable String id, @ModelAttribute AddComment.TeamCommentInput sent,
-            @RequestParam(required = false) @Nullable MultipartFile attachment, @RequestParam(defaultValue = "") String back,
-            HttpServletResponse response, Model model, RedirectAttributes flash) {
+    String add(
+            @PathVariable String kind,
+            @PathVariable String id,
+            @ModelAttribute AddComment.TeamCommentInput sent,
+            @RequestParam(required = false) @Nullable MultipartFile attachment,
+            @RequestParam(defaultValue = "") String back,
+            HttpServletResponse response,
+            Model model,
+            RedirectAttributes flash) {
         CommentSubject subject = comments.subject(kind, id);
         List<String> mentions = Objects.requireNonNullElse(sent.mentions(), List.of());
         List<String> files = new ArrayList<>(Objects.requireNonNullElse(sent.files(), List.of()));
         List<InvalidData.Error> errors = attachment == null ? List.of() : upload(subject, attachment, files);
         if (errors.isEmpty()) {
             try {
-                commands.run(AddComment.class, Target.of(subject.id()).with("kind", kind), new AddComment.TeamCommentInput(sent.text(), mentions, files));
+                commands.run(
+                        AddComment.class,
+                        Target.of(subject.id()).with("kind", kind),
+                        new AddComment.TeamCommentInput(sent.text(), mentions, files));
                 boolean recordPage = back.matches("/\\w[\\w/-]*/" + subject.id());
-                return new Redirect(recordPage ? back + "#team-comments" : subject.thread(), Map.of()).notice("comment.added", "good").send(flash);
+                return new Redirect(recordPage ? back + "#team-comments" : subject.thread(), Map.of())
+                        .notice("comment.added", "good")
+                        .send(flash);
             } catch (FormInvalid invalid) {
                 errors = invalid.errors();
             }
         }
         response.setStatus(HttpStatus.UNPROCESSABLE_CONTENT.value());
-        model.addAttribute("draft", new Draft(sent.text(), mentions, documents.views(subject.initiative(), files), errors));
+        model.addAttribute(
+                "draft", new Draft(sent.text(), mentions, documents.views(subject.initiative(), files), errors));
         model.addAttribute("back", back);
         return ReadOnce.during(() -> show(subject, null, model));
     }
@@ -101,7 +125,8 @@ class ConversationPages {
             ids.add(uploads.stream(subject.initiative(), name, file, null).id().toString());
             return List.of();
         } catch (WrongFileType | BadInput rejected) {
-            String reason = messages.getMessage(rejected.messageKey(), rejected.args(), LocaleContextHolder.getLocale());
+            String reason =
+                    messages.getMessage(rejected.messageKey(), rejected.args(), LocaleContextHolder.getLocale());
             return List.of(new InvalidData.Error("files", "document", reason));
         }
     }

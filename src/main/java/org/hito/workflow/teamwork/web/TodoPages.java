@@ -46,7 +46,16 @@ class TodoPages {
     private final CommunityCalendar calendar;
     private final RecordLookup records;
 
-    TodoPages(Todos todos, InitiativeAccess access, InitiativeChoices choices, InitiativeFrames frames, Commands commands, BulkCommands bulk, Lists lists, CommunityCalendar calendar, RecordLookup records) {
+    TodoPages(
+            Todos todos,
+            InitiativeAccess access,
+            InitiativeChoices choices,
+            InitiativeFrames frames,
+            Commands commands,
+            BulkCommands bulk,
+            Lists lists,
+            CommunityCalendar calendar,
+            RecordLookup records) {
         this.todos = todos;
         this.access = access;
         this.choices = choices;
@@ -124,7 +133,8 @@ class TodoPages {
         Todo todo = todos.get(id);
         model.addAttribute("todo", todo);
         UUID firm = todo.organisation();
-        model.addAttribute("firmName", firm == null ? null : records.titles(List.of(firm)).get(firm));
+        model.addAttribute(
+                "firmName", firm == null ? null : records.titles(List.of(firm)).get(firm));
         model.addAttribute("may", commands.may(todo));
         return "inbox/todo";
     }
