@@ -3,8 +3,10 @@ package org.hito.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Download;
+import java.time.Duration;
 import java.util.List;
 import org.hito.browser.Visitor.Screen;
+import org.hito.platform.MovableClock;
 import org.hito.testing.As;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -25,12 +27,13 @@ class MondayInBrowserIT {
     As as;
 
     @Test
-    void theStartPageTellsWhichAreLateAndByHowMuch() {
+    void theStartPageTellsWhichAreLateAndByHowMuch(@Autowired MovableClock clock) {
+        clock.advance(Duration.ofDays(30));
         try (Visitor director = director()) {
             List<String> late = jdbc.queryForList(
                     """
                     SELECT i.name FROM initiative i JOIN initiative_milestone m ON m.initiative = i.id AND m.phase = i.phase
-                    WHERE i.demo AND i.status = 'IN_CREATION' AND m.planned < current_date - 3
+                    WHERE i.demo AND i.status = 'IN_CREATION' AND m.planned < current_date + 25
                     """,
                     String.class);
             director.open("/");
