@@ -21,6 +21,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.testing.As;
 import org.hito.testing.DemoTest;
 import org.hito.testing.Depth;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.web.server.LocalServerPort;
 import org.springframework.context.MessageSource;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import tools.jackson.databind.JsonNode;
 
 /** Compares every status and money figure of the status API with the other API routes, the pages, the PDF and the workbook. */
@@ -55,6 +57,14 @@ class SameFiguresTest {
     CommunityCalendar calendar;
 
     private ApiClient client;
+
+    /** The demonstration is fully funded, and a figure that is zero would prove little. */
+    @BeforeAll
+    static void createAFundingGap(@Autowired JdbcClient jdbc) {
+        jdbc.sql(
+                        "UPDATE resource_plan SET years = 5 WHERE initiative IN (SELECT id FROM initiative WHERE status = 'OPERATING')")
+                .update();
+    }
 
     @BeforeEach
     void connect() {
