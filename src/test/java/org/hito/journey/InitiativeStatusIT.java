@@ -216,7 +216,7 @@ class InitiativeStatusIT {
         assertThat(page(life, plan)).contains(badge(RISK));
         for (String path : List.of(plan, action, "/initiatives/" + life.id())) {
             assertThat(page(life, path))
-                    .contains("Fecha inicial: 6 may 2041", "Motivo: Se aplazó la &lt;feria&gt; {0}");
+                    .contains("Plazo original: 6 may 2041", "Motivo: Se aplazó la &lt;feria&gt; {0}");
         }
 
         report(life, action, Map.of("progress", 100));

@@ -1,9 +1,12 @@
 package org.hito.dashboard.status;
 
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.hito.operation.year.YearModel;
+import org.hito.platform.CommunityCalendar;
 import org.hito.project.register.ProjectModels;
 import org.hito.workflow.task.TaskRow;
 
@@ -19,6 +22,15 @@ record OverdueTask(TaskRow row, LocalDate due) {
 
     /** Like the phases, these processes hold up the whole initiative. */
     private static final Set<String> MAIN_PROCESSES = Set.of("initiative-lifecycle", "council-approval", YearModel.ID);
+
+    /** Tasks on hold are never overdue. */
+    static List<OverdueTask> among(List<TaskRow> open, CommunityCalendar calendar) {
+        return open.stream()
+                .filter(it -> !it.held())
+                .flatMap(it -> Stream.ofNullable(it.due()).map(due -> new OverdueTask(it, calendar.dayOf(due))))
+                .filter(it -> it.due.isBefore(calendar.today()))
+                .toList();
+    }
 
     Signal signal() {
         if (row.project() != null) {

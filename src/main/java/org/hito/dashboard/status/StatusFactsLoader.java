@@ -3,7 +3,6 @@ package org.hito.dashboard.status;
 import static java.util.stream.Collectors.groupingBy;
 
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -80,7 +79,7 @@ class StatusFactsLoader {
         Map<UUID, List<RunningProject>> projectsOf = running.stream().collect(groupingBy(RunningProject::initiative));
         Map<UUID, FundingSummary> fundingOf =
                 funding.of(initiatives.stream().map(Initiative::id).toList());
-        Map<UUID, List<OverdueTask>> tasksOf = overdueTasks(open).stream()
+        Map<UUID, List<OverdueTask>> tasksOf = OverdueTask.among(tasks.openIn(open), calendar).stream()
                 .collect(groupingBy(it -> Objects.requireNonNull(it.row().initiative())));
         Map<UUID, List<Vote>> votesOf = votes.of(open).stream().map(this::vote).collect(groupingBy(it -> it.matter()
                 .initiative()));
@@ -95,14 +94,6 @@ class StatusFactsLoader {
                         tasksOf.getOrDefault(it.id(), List.of()),
                         votesOf.getOrDefault(it.id(), List.of()),
                         movesOf.getOrDefault(it.id(), DateMoves.Moves.NONE)))
-                .toList();
-    }
-
-    List<OverdueTask> overdueTasks(Collection<UUID> initiatives) {
-        Instant midnight = calendar.startOf(calendar.today());
-        return tasks.openIn(initiatives).stream()
-                .filter(it -> !it.held() && it.due() != null && it.due().isBefore(midnight))
-                .map(it -> new OverdueTask(it, calendar.dayOf(Objects.requireNonNull(it.due()))))
                 .toList();
     }
 

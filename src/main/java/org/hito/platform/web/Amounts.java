@@ -36,7 +36,7 @@ public class Amounts {
     /** In millions with at most one decimal, for where there is little room; less than a million is written out. */
     public String brief(BigDecimal amount) {
         return amount.abs().compareTo(MILLION) < 0
-                ? of(amount)
+                ? number(amount)
                 : written(amount.divide(MILLION, 1, RoundingMode.HALF_UP), 0) + " M";
     }
 

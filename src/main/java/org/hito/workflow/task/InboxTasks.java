@@ -169,6 +169,12 @@ public class InboxTasks {
 
     private record OpenIn(Set<UUID> initiatives) {}
 
+    /** The open tasks of these projects, by due date. */
+    @Transactional(propagation = Propagation.SUPPORTS)
+    public List<TaskRow> openInProjects(Collection<UUID> projects) {
+        return table.openInProjects(projects);
+    }
+
     /** Whom tasks are for, by their ids, as models name them: {@code director@<initiative>}, {@code chair@<body>}. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public Map<String, List<String>> audiences(Collection<String> tasks) {

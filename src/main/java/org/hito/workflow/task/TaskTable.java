@@ -220,6 +220,13 @@ class TaskTable {
                 .list();
     }
 
+    List<TaskRow> openInProjects(Collection<UUID> projects) {
+        return jdbc.sql("SELECT * FROM inbox_task WHERE state = 'OPEN' AND project = ANY (?) ORDER BY due_order, id")
+                .param(projects.toArray(UUID[]::new))
+                .query(ROW)
+                .list();
+    }
+
     List<TaskRow> all(Collection<String> tasks) {
         return jdbc.sql("SELECT * FROM inbox_task WHERE id = ANY (?)")
                 .param(tasks.toArray(String[]::new))
