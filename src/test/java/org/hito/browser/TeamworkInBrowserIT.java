@@ -48,7 +48,7 @@ class TeamworkInBrowserIT {
             director.press(".comment-form button");
 
             assertThat(director.path()).startsWith("/todos/");
-            assertThat(director.text()).contains("Para @" + colleague, "Menciona a " + colleague, "soporte.pdf");
+            assertThat(director.text()).contains("Para @" + colleague, "Mentions " + colleague, "soporte.pdf");
             director.mustBeSound();
         }
     }

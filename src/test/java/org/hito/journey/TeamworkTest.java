@@ -148,6 +148,8 @@ class TeamworkTest extends ProjectJourney {
         client.get("secretary", file).must(200);
         client.get("auditor", file).must(200);
         client.get("council1", file).must(404);
+        assertThat(found("secretary", "cotizacion-tarima")).isNotEmpty();
+        assertThat(found("council1", "cotizacion-tarima")).isEmpty();
         assertThat(client.get("council1", "/api/initiatives/" + initiative + "/history")
                         .must(200)
                         .raw()

@@ -31,10 +31,9 @@ public class ContactCards {
         if (!contacts.seen(organisation)) {
             return Optional.empty();
         }
-        List<ContactJson.Told> items = contacts.of(organisation.id()).stream()
+        List<ContactJson.Told> items = json.views(contacts.of(organisation.id()).stream()
                 .sorted(Comparator.comparing(Contact::status))
-                .map(json::view)
-                .toList();
+                .toList());
         return Optional.of(new Cards(
                 items, contacts.earlier(organisation.id()), !items.isEmpty() && invite.invites(organisation)));
     }

@@ -2,7 +2,11 @@ package org.hito.organisation.contact.web;
 
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.hito.command.ApiView;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
@@ -57,7 +61,21 @@ public class ContactJson implements ApiView<Contact, ContactJson.Told> {
     }
 
     @Override
-    public Told view(Contact it) {
+    public Told view(Contact contact) {
+        return views(List.of(contact)).get(0);
+    }
+
+    /** Reads the accounts that the contacts refer to in one statement. */
+    List<Told> views(List<Contact> contacts) {
+        List<UUID> ids = contacts.stream()
+                .flatMap(it -> Stream.concat(Stream.of(it.recordedBy()), Stream.ofNullable(it.account())))
+                .distinct()
+                .toList();
+        Map<UUID, PersonView> accounts = ids.isEmpty() ? Map.of() : people.all(ids);
+        return contacts.stream().map(it -> view(it, accounts)).toList();
+    }
+
+    private Told view(Contact it, Map<UUID, PersonView> accounts) {
         return new Told(
                 it.id(),
                 it.organisation(),
@@ -69,7 +87,7 @@ public class ContactJson implements ApiView<Contact, ContactJson.Told> {
                         texts.getMessage(it.text(), LocaleContextHolder.getLocale()),
                         it.consentedOn(),
                         it.obtained(),
-                        people.find(it.recordedBy())
+                        Optional.ofNullable(accounts.get(it.recordedBy()))
                                 .map(PersonView::displayName)
                                 .orElse(""),
                         calendar.at(it.recordedAt())),
@@ -78,7 +96,7 @@ public class ContactJson implements ApiView<Contact, ContactJson.Told> {
                 it.erasedAt() == null ? null : calendar.at(it.erasedAt()),
                 it.account() == null
                         ? null
-                        : people.find(it.account())
+                        : Optional.ofNullable(accounts.get(it.account()))
                                 .filter(PersonView::enabled)
                                 .map(PersonView::username)
                                 .orElse(null));
