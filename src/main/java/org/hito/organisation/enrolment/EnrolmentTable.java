@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.organisation.register.ChainLink;
 import org.hito.platform.NotFound;
+import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -77,11 +78,13 @@ class EnrolmentTable {
 
     /** Newest first. */
     List<Enrolment> of(UUID initiative) {
-        return jdbc.sql(SELECT + " WHERE e.initiative = ? AND " + notSuperseded("e") + NEWEST_FIRST)
+        return ReadOnce.read(new OfInitiative(initiative), () -> jdbc.sql(SELECT + " WHERE e.initiative = ? AND " + notSuperseded("e") + NEWEST_FIRST)
                 .param(initiative)
                 .query(ROW)
-                .list();
+                .list());
     }
+
+    private record OfInitiative(UUID initiative) {}
 
     /** What became of each firm of an initiative: the one that is under way, or else the newest. */
     Map<UUID, Enrolment> last(UUID initiative) {

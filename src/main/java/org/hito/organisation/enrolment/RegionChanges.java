@@ -79,20 +79,19 @@ public class RegionChanges {
     }
 
     List<Change> changes(UUID initiative) {
-        if (!setting.isApplied()) {
-            return List.of();
-        }
-        EligibilityRules.Current rules = eligibility.current();
+        Region region = setting.current();
         Map<UUID, Enrolment> last = enrolments.last(initiative);
         List<Organisation> moved = organisations.known(last.keySet()).stream()
                 .filter(it -> it.kind() == ActorKind.FIRM)
                 .filter(it ->
-                        crossed(rules.region(), it.municipality(), excluded(Objects.requireNonNull(last.get(it.id())))))
+                        crossed(region, it.municipality(), excluded(Objects.requireNonNull(last.get(it.id())))))
                 .sorted(Comparator.comparing(Organisation::name))
                 .toList();
-        Map<UUID, AdmissionTable.Elsewhere> elsewhere = moved.isEmpty()
-                ? Map.of()
-                : table.elsewhere(
+        if (moved.isEmpty() || !setting.isApplied()) {
+            return List.of();
+        }
+        EligibilityRules.Current rules = eligibility.current();
+        Map<UUID, AdmissionTable.Elsewhere> elsewhere = table.elsewhere(
                         initiative, moved.stream().map(Organisation::id).toList());
         return moved.stream()
                 .flatMap(it ->
