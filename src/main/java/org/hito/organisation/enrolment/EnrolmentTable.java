@@ -78,7 +78,8 @@ class EnrolmentTable {
 
     /** Newest first. */
     List<Enrolment> of(UUID initiative) {
-        return ReadOnce.read(new OfInitiative(initiative), () -> jdbc.sql(SELECT + " WHERE e.initiative = ? AND " + notSuperseded("e") + NEWEST_FIRST)
+        return ReadOnce.read(new OfInitiative(initiative), () -> jdbc.sql(
+                        SELECT + " WHERE e.initiative = ? AND " + notSuperseded("e") + NEWEST_FIRST)
                 .param(initiative)
                 .query(ROW)
                 .list());

@@ -83,16 +83,15 @@ public class RegionChanges {
         Map<UUID, Enrolment> last = enrolments.last(initiative);
         List<Organisation> moved = organisations.known(last.keySet()).stream()
                 .filter(it -> it.kind() == ActorKind.FIRM)
-                .filter(it ->
-                        crossed(region, it.municipality(), excluded(Objects.requireNonNull(last.get(it.id())))))
+                .filter(it -> crossed(region, it.municipality(), excluded(Objects.requireNonNull(last.get(it.id())))))
                 .sorted(Comparator.comparing(Organisation::name))
                 .toList();
         if (moved.isEmpty() || !setting.isApplied()) {
             return List.of();
         }
         EligibilityRules.Current rules = eligibility.current();
-        Map<UUID, AdmissionTable.Elsewhere> elsewhere = table.elsewhere(
-                        initiative, moved.stream().map(Organisation::id).toList());
+        Map<UUID, AdmissionTable.Elsewhere> elsewhere =
+                table.elsewhere(initiative, moved.stream().map(Organisation::id).toList());
         return moved.stream()
                 .flatMap(it ->
                         change(rules, it, Objects.requireNonNull(last.get(it.id())), elsewhere.get(it.id())).stream())

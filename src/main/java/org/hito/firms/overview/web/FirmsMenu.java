@@ -39,7 +39,7 @@ class FirmsMenu {
 
     @Bean
     PagePart servicesPart() {
-        return PagePart.of("/needs", 10, "menu.services", "/services");
+        return PagePart.of("/needs", 10, "menu.services", "/services").unfolded();
     }
 
     @Bean
@@ -55,7 +55,7 @@ class FirmsMenu {
 
     @Bean
     PagePart networksPart() {
-        return PagePart.of("/encounters", 10, "firm-network.title", "/networks");
+        return PagePart.of("/encounters", 10, "firm-network.title", "/networks").unfolded();
     }
 
     @Bean
