@@ -66,7 +66,7 @@ class MondayInBrowserIT {
             director.page.fill("#plan-days", "15");
             director.press("form:has(#plan-days) button");
             List<String> moves = director.page.locator("#plan-moves tbody th").allInnerTexts();
-            assertThat(moves).as("what slips").isNotEmpty().endsWith("M4");
+            assertThat(moves).as("what slips").isNotEmpty().endsWith("Hito 4");
 
             click(director, "/initiatives", "/lately");
             assertThat(director.page.locator(".timeline > li").count())
