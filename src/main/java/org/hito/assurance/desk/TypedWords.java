@@ -50,8 +50,8 @@ class TypedWords {
     /** An address goes on behind the part that its sentence names, as where something new was to be made. */
     private static final List<String> BEHIND_PLACE = List.of("\"", "/", "?", ".");
 
-    /** A brief form of a sentence, or one without what is secret, tells the same event. */
-    private static final Pattern FORM_OF_SENTENCE = Pattern.compile("\\.(brief|secret|in-form)$");
+    /** These suffixes name variants of the sentence of one event. */
+    private static final Pattern FORM_OF_SENTENCE = Pattern.compile("\\.(brief|secret|in-form|to-session)$");
 
     private final AllTexts texts;
     private final Models models;
