@@ -2,6 +2,7 @@ package org.hito.dashboard.search;
 
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -23,7 +24,22 @@ import org.springframework.util.function.SingletonSupplier;
 class SearchFields {
 
     /** @param text one of the SQL expressions in {@link Searchable#texts} */
-    record Field(Searchable search, ReadRule rule, String text) {}
+    record Field(Searchable search, ReadRule rule, String text) {
+
+        private static final Pattern ALIAS = Pattern.compile("(\\w+)\\.");
+
+        /** The indexed table of the text, with its alias. With the joins, a cached plan could start at a table without that index. */
+        String table() {
+            return ALIAS.matcher(text)
+                    .results()
+                    .flatMap(alias -> Pattern.compile("(?:^|JOIN )(\\w+ " + alias.group(1) + ")\\b")
+                            .matcher(search.from())
+                            .results())
+                    .map(it -> it.group(1))
+                    .findFirst()
+                    .orElse(search.from());
+        }
+    }
 
     private static final String CONTAINS =
             "SELECT %d WHERE EXISTS (SELECT 1 FROM %s WHERE searchable_text(%s) LIKE wanted.pattern)";
@@ -57,7 +73,7 @@ class SearchFields {
     private String sql() {
         return CONTAINING.formatted(IntStream.range(0, all().size())
                 .mapToObj(it -> CONTAINS.formatted(
-                        it, all().get(it).search().from(), all().get(it).text()))
+                        it, all().get(it).table(), all().get(it).text()))
                 .collect(Collectors.joining(" UNION ALL ")));
     }
 

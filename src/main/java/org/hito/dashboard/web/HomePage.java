@@ -50,6 +50,10 @@ class HomePage {
         model.addAttribute("steps", desk.person().has(Role.ADMINISTRATOR) ? steps.standing() : List.of());
         HomeSummary summary = summary(desk.initiatives());
         model.addAttribute("summary", summary);
+        // An auditor does not act on alerts, so the audit tools follow the summary directly.
+        boolean audits = desk.audit() != null;
+        model.addAttribute("attention", audits ? List.of() : summary.attention());
+        model.addAttribute("withoutAlerts", audits ? List.of() : summary.withoutAlerts());
         model.addAttribute("whomToAsk", isUnassigned(desk) ? help.whomToAsk() : null);
         model.addAttribute(
                 "notices",

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.initiative.InitiativeAccess;
@@ -49,8 +48,6 @@ public class Deadlines {
             "SELECT * FROM (%s) d WHERE day BETWEEN span.first AND span.last ORDER BY day, id OFFSET 0";
 
     private static final String UNTIL = "SELECT * FROM (%s) d WHERE day <= :until";
-
-    private static final Pattern PERSONAL = Pattern.compile(":(person|today)\\b");
 
     /** Null components do not restrict the list. */
     public record Filter(@Nullable String kind, @Nullable UUID initiative, @Nullable LocalDate until) {}
@@ -129,8 +126,8 @@ public class Deadlines {
         if (team.fewOf(actor.person()).isEmpty()) {
             return sql;
         }
-        return PERSONAL.matcher(sql)
-                .replaceAll("(SELECT $0)")
+        return sql.replace(":person", "(SELECT :person)")
+                .replace(":today", "(SELECT :today)")
                 .replace(":manyTeams", "false")
                 .replace(":teams", "CAST((SELECT :teams) AS uuid[])");
     }

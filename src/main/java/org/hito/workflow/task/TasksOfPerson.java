@@ -13,13 +13,17 @@ final class TasksOfPerson {
 
     private static final String KEYS = "unnest(CAST((SELECT :keys) AS text[]))";
 
-    private static final String ROWS = "inbox_audience";
+    /** Those of a role by due date. The unknown limit makes PostgreSQL follow the index, however few rows it expects. */
+    private static final String ROWS =
+            """
+            (SELECT * FROM inbox_audience a WHERE split_part(a.key, '@', 1) = held.role AND a.due IS NOT NULL %s
+              ORDER BY a.due, a.task LIMIT (SELECT NULL::int))""";
 
     /** Those of a role on one day, in their order: few enough to be sorted before anything else is asked of them. */
     private static final String OF_DAY =
             """
-            (SELECT * FROM inbox_audience d WHERE split_part(d.key, '@', 1) = held.role AND d.due >= one.begins AND d.due < one.ends
-              ORDER BY d.due, d.task OFFSET 0)""";
+            (SELECT * FROM inbox_audience a WHERE split_part(a.key, '@', 1) = held.role %s
+              ORDER BY a.due, a.task OFFSET 0)""";
 
     /** Of each key no more than is shown, and then the first of all these. */
     private static final String OF_ALL =
@@ -38,8 +42,7 @@ final class TasksOfPerson {
     private static final String BY_ROLE =
             """
             SELECT first.task FROM unnest(CAST((SELECT :roles) AS text[])) AS held (role) CROSS JOIN LATERAL (
-              SELECT a.task FROM %s a JOIN inbox_task t ON t.id = a.task AND %s
-              WHERE split_part(a.key, '@', 1) = held.role AND a.due IS NOT NULL %s AND %s
+              SELECT a.task FROM %s a WHERE (SELECT %s FROM inbox_task t WHERE t.id = a.task) AND %s
               ORDER BY a.due, a.task LIMIT :rows) AS first
             """;
 
@@ -114,7 +117,7 @@ final class TasksOfPerson {
     private static String first(Audience.Answers answers, String keys, String rows, String on, String which) {
         String byKey = BY_KEY.formatted(keys, which, on);
         return answers.inMany()
-                ? byKey + " UNION ALL " + BY_ROLE.formatted(rows, which, on, Audience.HELD.formatted("a.key"))
+                ? byKey + " UNION ALL " + BY_ROLE.formatted(rows.formatted(on), which, Audience.HELD.formatted("a.key"))
                 : byKey;
     }
 }

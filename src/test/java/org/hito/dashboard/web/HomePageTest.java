@@ -2,6 +2,8 @@ package org.hito.dashboard.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +74,23 @@ class HomePageTest {
                         .isEqualTo(Collections.frequency(levels, level)));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"director", "chair"})
+    void theTotalsAreThoseOfTheReport(String user) {
+        String home =
+                all(page(user, "/"), "(?s)class=\"home-totals\"(.*?)</dl>").get(0);
+        String report =
+                all(page(user, "/reports"), "(?s)report-headlines(.*?)</dl>").get(0);
+        List<BigDecimal> exact = all(report, "<dd>([\\d.,]+)</dd>").stream()
+                .map(HomePageTest::number)
+                .toList();
+        List<String> brief = all(home, ">(\\d[\\d.,]*(?:\\hM)?)");
+
+        assertThat(brief).isNotEmpty().zipSatisfy(exact, (shown, amount) -> assertThat(number(shown))
+                .isEqualByComparingTo(
+                        shown.endsWith("M") ? amount.movePointLeft(6).setScale(1, RoundingMode.HALF_UP) : amount));
+    }
+
     @Test
     void recentResultsLeadToPagesThatAnAdviserMayOpen() {
         String results = all(page("advisor1", "/"), "(?s)class=\"home-results\"(.*?)</section>")
@@ -88,6 +107,10 @@ class HomePageTest {
 
     private String page(String user, String path) {
         return new Api(mvc, as).page(as.view(user).id(), path);
+    }
+
+    private static BigDecimal number(String spanish) {
+        return new BigDecimal(spanish.replaceAll("[^\\d,]", "").replace(',', '.'));
     }
 
     private static List<String> all(String html, String regex) {
