@@ -153,6 +153,8 @@ class PaperChapters {
         return switch (section) {
             case YEAR_MONEY -> text.get("report.money.year", year);
             case BUDGET_LINES -> text.get("report.budget-lines.year", year);
+            case INDICATORS ->
+                text.get("report.indicators", text.format(report.period().to()));
             case MONEY -> text.get("report.money.all");
             case DECISIONS ->
                 text.get(

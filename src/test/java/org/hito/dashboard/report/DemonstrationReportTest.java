@@ -108,6 +108,14 @@ class DemonstrationReportTest {
                 .isEqualByComparingTo(sum(get(initiative + "/networks"), "kind", "PURCHASE"));
     }
 
+    @Test
+    void theCouncilSeesATotalOfSales() {
+        String path = "/api/portfolio/achievements?q=energia";
+
+        assertThat(client.get("chair", path).must(200).body().at("/total/sales/COP"))
+                .isEqualTo(get(path).requiredAt("/total/sales/COP"));
+    }
+
     private static BigDecimal sum(JsonNode list, String field, String value) {
         return list.path("items").findParents("amount").stream()
                 .filter(it -> it.path(field).asString().equals(value))

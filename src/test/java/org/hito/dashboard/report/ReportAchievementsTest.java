@@ -93,7 +93,7 @@ class ReportAchievementsTest {
     @Test
     void theReportShowsTheDirectorsLatestCommentOfThePeriod() throws Exception {
         String path = scene.path() + "/report-comments";
-        scene.submit(201, path, Map.of("day", scene.today.minusDays(3), "text", "Primer balance"));
+        scene.send(302, path.replace("/api", "") + "/new", "day", scene.today.minusDays(3), "text", "Primer balance");
         Map<String, Object> data = Map.of("day", scene.today, "text", "Borrador");
         scene.api.call(403, scene.member("PROFESSIONAL"), "POST " + path, Map.of("data", data));
         JsonNode comment = scene.submit(201, path, data);
