@@ -8,10 +8,12 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Team;
 import org.hito.platform.CommunityCalendar;
-import org.hito.platform.CurrentActor;
 import org.hito.platform.Cursor;
 import org.hito.platform.Rows;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +59,7 @@ public class Deadlines {
     private final InitiativeAccess access;
     private final CommunityCalendar calendar;
     private final Team team;
-    private final CurrentActor actor;
+    private final People people;
 
     Deadlines(
             List<DeadlineSource> sources,
@@ -65,13 +67,13 @@ public class Deadlines {
             InitiativeAccess access,
             CommunityCalendar calendar,
             Team team,
-            CurrentActor actor) {
+            People people) {
         this.sources = sources;
         this.jdbc = jdbc;
         this.access = access;
         this.calendar = calendar;
         this.team = team;
-        this.actor = actor;
+        this.people = people;
     }
 
     /** The kinds that can be somebody's pending work. */
@@ -114,7 +116,8 @@ public class Deadlines {
     }
 
     private Stream<DeadlineSource> ownedByUser() {
-        boolean inNoTeam = team.fewOf(actor.person()).filter(List::isEmpty).isPresent();
+        boolean inNoTeam =
+                team.fewOf(people.current().id()).filter(List::isEmpty).isPresent();
         return inNoTeam ? owned().filter(DeadlineSource::ownedOutsideTeams) : owned();
     }
 
@@ -123,7 +126,7 @@ public class Deadlines {
      * would not improve it. So subqueries hide the values, unless the user is in so many teams that the plan matters more.
      */
     private String withCachedPlan(String sql) {
-        if (team.fewOf(actor.person()).isEmpty()) {
+        if (team.fewOf(people.current().id()).isEmpty()) {
             return sql;
         }
         return sql.replace(":person", "(SELECT :person)")
@@ -181,7 +184,18 @@ public class Deadlines {
         return access.bind(statement).param("today", calendar.today());
     }
 
+    /** Every source requires a team, a working group, a seat or the auditor's role. */
+    private boolean readsNone() {
+        PersonView person = people.current();
+        return !person.has(Role.AUDITOR)
+                && access.bodiesOf(person.id()).isEmpty()
+                && ownedByUser().findAny().isEmpty();
+    }
+
     private List<Deadline> readable(StatementSpec statement) {
+        if (readsNone()) {
+            return List.of();
+        }
         Map<String, List<Deadline>> byKind =
                 statement.query(ROW).list().stream().collect(Collectors.groupingBy(Deadline::kind));
         return sources.stream()
