@@ -157,7 +157,8 @@ final class StatusOracle {
     }
 
     private void project(JsonNode project, List<JsonNode> tasks) {
-        raise("PROJECTS", project.path("frozen").asBoolean() ? OFF : ON, true);
+        raise("PROJECTS", project.path("frozen").asBoolean() ? RISK : ON, true);
+        raise("PROJECTS", OFF, project.path("frozen").asBoolean() && !is(project, "status", "HELD"));
         for (JsonNode deliverable : project.path("deliverables")) {
             boolean owed = is(project, "gate", "G3") && is(deliverable, "status", "IN_PROGRESS");
             overdue("PROJECTS", owed ? daysSince(deliverable, "dueOn") : 0);

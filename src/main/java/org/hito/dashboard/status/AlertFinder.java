@@ -185,8 +185,10 @@ final class AlertFinder {
         String url = "/projects/" + project.id();
         List<Alert> found = new ArrayList<>();
         if (project.held() || project.stopped()) {
-            found.add(
-                    new Alert(Signal.FUNDS_FROZEN, 0, ReadRule.ofProject(project.id()), url, List.of(project.name())));
+            // A hold is a decision and a lapsed condition is a failure, so the table can rate them differently.
+            int extent = project.stopped() ? 1 : 0;
+            found.add(new Alert(
+                    Signal.FUNDS_FROZEN, extent, ReadRule.ofProject(project.id()), url, List.of(project.name())));
         }
         if (project.held()) {
             return found;
