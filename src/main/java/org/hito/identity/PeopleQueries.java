@@ -52,7 +52,7 @@ class PeopleQueries {
     }
 
     List<PersonView> byIds(Collection<UUID> ids) {
-        return select("WHERE p.id = ANY(:ids)")
+        return select("WHERE p.id = ANY (CAST((SELECT :ids) AS uuid[]))")
                 .param("ids", ids.toArray(UUID[]::new))
                 .query(PeopleQueries::view)
                 .list();

@@ -89,7 +89,8 @@ public class DateMoves {
                         """
                         SELECT stream, event, at,
                           coalesce((SELECT data FROM audit_value v WHERE v.stream = e.stream AND v.seq = e.seq), '{}') AS data
-                        FROM audit_entry e WHERE stream = ANY (?) AND event = ANY (?) ORDER BY seq
+                        FROM audit_entry e
+                        WHERE stream = ANY (CAST((SELECT ?) AS text[])) AND event = ANY (CAST((SELECT ?) AS text[])) ORDER BY seq
                         """)
                 .param(initiatives.stream()
                         .map(it -> AuditStream.initiative(it).name())

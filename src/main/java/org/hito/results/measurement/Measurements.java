@@ -76,7 +76,7 @@ public class Measurements {
     /** The measurements of these indicators up to a day, by indicator and oldest first. */
     public Map<UUID, List<Measurement>> until(Collection<UUID> indicators, LocalDate day) {
         return jdbc
-                .sql("SELECT its.* FROM unnest(CAST(? AS uuid[])) i (id) CROSS JOIN LATERAL (" + COUNTING
+                .sql("SELECT its.* FROM unnest(CAST((SELECT ?) AS uuid[])) i (id) CROSS JOIN LATERAL (" + COUNTING
                         + " WHERE m.indicator = i.id AND m.on_day <= ? OFFSET 0) its ORDER BY its.series, its.on_day")
                 .params(indicators.toArray(UUID[]::new), day)
                 .query(ROW)
@@ -94,7 +94,7 @@ public class Measurements {
     public Map<UUID, Measurement> latest(Collection<UUID> indicators, LocalDate until) {
         return jdbc
                 .sql(
-                        "SELECT its.* FROM unnest(CAST(? AS uuid[])) i (id) CROSS JOIN LATERAL (" + COUNTING
+                        "SELECT its.* FROM unnest(CAST((SELECT ?) AS uuid[])) i (id) CROSS JOIN LATERAL (" + COUNTING
                                 + " WHERE m.indicator = i.id AND m.on_day <= ? ORDER BY m.series DESC, m.on_day DESC LIMIT 1) its")
                 .params(indicators.toArray(UUID[]::new), until)
                 .query(ROW)

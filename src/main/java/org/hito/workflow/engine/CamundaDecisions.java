@@ -26,12 +26,14 @@ import org.camunda.bpm.dmn.engine.impl.type.DefaultTypeDefinition;
 import org.camunda.bpm.engine.RepositoryService;
 import org.camunda.bpm.engine.repository.DecisionDefinition;
 import org.hito.audit.Comparison.Row;
+import org.hito.platform.Rows;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import org.hito.workflow.engine.Decisions.Rule;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.InputStreamSource;
 import org.springframework.data.relational.core.mapping.Table;
+import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import org.springframework.util.ConcurrentLruCache;
 
@@ -46,17 +48,26 @@ class CamundaDecisions implements Decisions {
     /** @param timeless whether it says the same tomorrow */
     private record Known(DmnDecision table, boolean timeless) {}
 
+    private record Definition(String id, String key, int version) {
+
+        static Definition of(DecisionDefinition deployed) {
+            return new Definition(deployed.getId(), deployed.getKey(), deployed.getVersion());
+        }
+    }
+
     private record Asked(Known decision, Map<String, Object> inputs) {}
 
     private final RepositoryService repository;
     private final ThreadLocal<List<Row>> applied = new ThreadLocal<>();
     private final Map<String, Known> parsed = new ConcurrentHashMap<>();
+    private final JdbcClient jdbc;
     private final DmnEngine engine;
 
     /** Tables say the same of the same inputs, and pages ask for the same again and again. */
     private final ConcurrentLruCache<Asked, List<Row>> said = new ConcurrentLruCache<>(LATELY, this::rows);
 
-    CamundaDecisions(RepositoryService repository) {
+    CamundaDecisions(RepositoryService repository, JdbcClient jdbc) {
+        this.jdbc = jdbc;
         this.repository = repository;
         DefaultDmnEngineConfiguration configuration = new DefaultDmnEngineConfiguration();
         configuration.setCustomPostDecisionTableEvaluationListeners(List.of(this::evaluated));
@@ -74,18 +85,18 @@ class CamundaDecisions implements Decisions {
         if (definition == null) {
             throw new IllegalStateException("No decision " + decision + " was deployed with " + processDefinitionId);
         }
-        return evaluate(definition, inputs);
+        return evaluate(Definition.of(definition), inputs);
     }
 
     @Override
     public Table latest(String decision) {
-        DecisionDefinition definition = newest(decision);
+        Definition definition = newest(decision);
         return inputs -> evaluate(definition, inputs);
     }
 
     @Override
     public Table latestWithDefaults(String decision, String resource, String key) {
-        DecisionDefinition definition = newest(decision);
+        Definition definition = newest(decision);
         Known deployed = known(definition);
         return inputs -> evaluate(
                 definition,
@@ -115,12 +126,13 @@ class CamundaDecisions implements Decisions {
                         .anyMatch(it -> it != null && it.contains(input));
     }
 
-    private DecisionDefinition newest(String decision) {
-        return repository
-                .createDecisionDefinitionQuery()
-                .decisionDefinitionKey(decision)
-                .latestVersion()
-                .singleResult();
+    /** Every status needs this. The engine's query for the latest version costs several times as much. */
+    private Definition newest(String decision) {
+        return jdbc.sql(
+                        "SELECT id_ AS id, key_ AS key, version_ AS version FROM act_re_decision_def WHERE key_ = ? ORDER BY version_ DESC LIMIT 1")
+                .param(decision)
+                .query(Rows.of(Definition.class))
+                .single();
     }
 
     @Override
@@ -130,7 +142,9 @@ class CamundaDecisions implements Decisions {
                 .decisionDefinitionKey(decision)
                 .decisionDefinitionVersion(version)
                 .singleResult();
-        return definition != null && known(definition).table.getDecisionLogic() instanceof DmnDecisionTableImpl table
+        return definition != null
+                        && known(Definition.of(definition)).table.getDecisionLogic()
+                                instanceof DmnDecisionTableImpl table
                 ? table.getRules().stream().map(it -> rule(table, it)).toList()
                 : List.of();
     }
@@ -159,22 +173,19 @@ class CamundaDecisions implements Decisions {
         }
     }
 
-    private Known known(DecisionDefinition definition) {
+    private Known known(Definition definition) {
         return parsed.computeIfAbsent(
-                definition.getId(), id -> parse(() -> repository.getDecisionModel(id), definition.getKey()));
+                definition.id(), id -> parse(() -> repository.getDecisionModel(id), definition.key()));
     }
 
-    private Evaluation evaluate(DecisionDefinition definition, Map<String, Object> inputs) {
+    private Evaluation evaluate(Definition definition, Map<String, Object> inputs) {
         return evaluate(definition, known(definition), inputs);
     }
 
-    private Evaluation evaluate(DecisionDefinition definition, Known known, Map<String, Object> inputs) {
+    private Evaluation evaluate(Definition definition, Known known, Map<String, Object> inputs) {
         Asked asked = new Asked(known, Collections.unmodifiableMap(new LinkedHashMap<>(inputs)));
         return new Evaluation(
-                definition.getKey(),
-                definition.getVersion(),
-                asked.inputs,
-                known.timeless ? said.get(asked) : rows(asked));
+                definition.key(), definition.version(), asked.inputs, known.timeless ? said.get(asked) : rows(asked));
     }
 
     private List<Row> rows(Asked asked) {
