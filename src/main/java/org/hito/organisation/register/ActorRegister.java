@@ -213,6 +213,13 @@ public class ActorRegister {
                 .toList();
     }
 
+    /** The current municipality of each organisation; empty if it is unknown. */
+    public Map<UUID, String> municipalities(Collection<UUID> ids) {
+        Map<UUID, String> found = new HashMap<>();
+        organisations.known(ids).forEach(it -> found.put(it.id(), Objects.toString(it.municipality(), "")));
+        return found;
+    }
+
     private Known locked(UUID initiative) {
         store.lock(initiative);
         return known(initiative);

@@ -1,6 +1,8 @@
 package org.hito.organisation.enrolment.web;
 
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ChainLink;
 import org.hito.platform.list.Column;
@@ -19,17 +21,20 @@ enum ParticipantList {
         this.exportName = exportName;
     }
 
-    RecordList<ParticipantRow> of(Lists lists, List<ParticipantRow> rows) {
+    /** @param municipalities by organisation, from the directory. The answers of a phase can have an older one */
+    RecordList<ParticipantRow> of(Lists lists, List<ParticipantRow> rows, Map<UUID, String> municipalities) {
         RecordList<ParticipantRow> list = lists.of(exportName, rows);
-        pageColumns(list).forEach(Column::pageOnly);
-        (this == ENROLMENTS ? enrolmentExport(list) : organisationExport(list)).forEach(Column::exportOnly);
+        pageColumns(list, municipalities).forEach(Column::pageOnly);
+        (this == ENROLMENTS ? enrolmentExport(list) : organisationExport(list, municipalities))
+                .forEach(Column::exportOnly);
         if (this == ENROLMENTS && !rows.isEmpty()) {
             list.preset("kind", ActorKind.FIRM.name()).preset("sort", "-date");
         }
         return list.caption("menu.initiative.actors").empty("users-group", "actor.empty.title", "actor.empty.text");
     }
 
-    private static List<Column<ParticipantRow>> pageColumns(RecordList<ParticipantRow> list) {
+    private static List<Column<ParticipantRow>> pageColumns(
+            RecordList<ParticipantRow> list, Map<UUID, String> municipalities) {
         Column<ParticipantRow> name = list.text("firm", ParticipantRow::name)
                 .heading("actor.name")
                 .searched()
@@ -41,7 +46,7 @@ enum ParticipantList {
         return List.of(
                 name,
                 kind,
-                municipality(list).searched().below(name),
+                municipality(list, municipalities).searched().below(name),
                 list.label("chain-link", ChainLink.class, ParticipantRow::chainLink)
                         .filter()
                         .below(kind),
@@ -53,12 +58,13 @@ enum ParticipantList {
                         .drawnBy("actor/participant-cells :: enrolment"));
     }
 
-    private static List<Column<ParticipantRow>> organisationExport(RecordList<ParticipantRow> list) {
+    private static List<Column<ParticipantRow>> organisationExport(
+            RecordList<ParticipantRow> list, Map<UUID, String> municipalities) {
         return List.of(
                 list.text("name", ParticipantRow::name),
                 list.text("kind", ParticipantRow::kind),
                 list.text("chain-link", ParticipantRow::chainLink),
-                municipality(list),
+                municipality(list, municipalities),
                 list.text("status", ParticipantRow::status));
     }
 
@@ -71,8 +77,8 @@ enum ParticipantList {
                 list.text("notes", ParticipantRow::enrolment, EnrolmentView::grounds));
     }
 
-    private static Column<ParticipantRow> municipality(RecordList<ParticipantRow> list) {
-        return list.text(
-                "municipality", ParticipantRow::registered, it -> it.actor().municipality());
+    private static Column<ParticipantRow> municipality(
+            RecordList<ParticipantRow> list, Map<UUID, String> municipalities) {
+        return list.text("municipality", it -> municipalities.getOrDefault(it.organisation(), ""));
     }
 }

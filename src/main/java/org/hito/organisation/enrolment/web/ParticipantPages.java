@@ -3,6 +3,7 @@ package org.hito.organisation.enrolment.web;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import org.hito.command.Commands;
 import org.hito.initiative.Initiative;
@@ -108,7 +109,9 @@ class ParticipantPages {
     }
 
     private String show(ParticipantList view, List<ParticipantRow> rows, boolean anchorsOnly, Model model) {
-        view.of(lists, rows.stream().filter(it -> !anchorsOnly || it.anchor()).toList())
+        Map<UUID, String> municipalities = register.municipalities(
+                rows.stream().map(ParticipantRow::organisation).toList());
+        view.of(lists, rows.stream().filter(it -> !anchorsOnly || it.anchor()).toList(), municipalities)
                 .filter(PageFilter.checkbox("anchor", "participants.anchors-only"))
                 .addTo(model);
         return "actor/participants";

@@ -93,6 +93,19 @@ class ParticipantPagesTest {
     }
 
     @Test
+    void showsTheMunicipalityThatTheDirectoryHasNow() {
+        UUID firm = register.meant(stage.initiative(), "Hilos" + suffix).orElseThrow();
+
+        api.call(
+                200,
+                stage.director(),
+                "POST /api/records/organisation/" + firm + "/correct",
+                Map.of("data", Map.of("municipality", "Sabaneta"), "grounds", "La empresa se trasladó"));
+
+        assertThat(names("/actors?q=sabaneta")).containsExactly("Hilos");
+    }
+
+    @Test
     void filtersByKindStatusAndAnchor() {
         assertThat(names("/actors?kind=PUBLIC_LOCAL")).containsExactly("Alcaldía");
         assertThat(names("/actors?status=REQUESTED")).containsExactly("Zurcidos");
