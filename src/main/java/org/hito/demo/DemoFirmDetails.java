@@ -8,18 +8,19 @@ import org.hito.organisation.activity.SetActivityCodes;
 import org.hito.organisation.contact.RecordContact;
 import org.hito.organisation.register.ActorRegister;
 import org.hito.workflow.task.FormCommands;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Some firms get activity codes, and a contact who receives the newsletter. */
+/** The firms of the operating initiative get a contact, and some also activity codes. */
 @Component
 @Profile("demo")
 class DemoFirmDetails implements DemoFeature {
 
     record Sample(String initiative, LocalDate day, List<Firm> firms) {}
 
-    record Firm(String name, ObjectNode codes, ObjectNode contact) {}
+    record Firm(String name, @Nullable ObjectNode codes, ObjectNode contact) {}
 
     private final DemoTexts texts;
     private final DemoInitiatives initiatives;
@@ -44,7 +45,9 @@ class DemoFirmDetails implements DemoFeature {
     private void complete(Sample sample, Firm firm) {
         UUID id = register.meant(initiatives.named(sample.initiative()), firm.name())
                 .orElseThrow();
-        commands.submit(SetActivityCodes.class, id, firm.codes());
+        if (firm.codes() != null) {
+            commands.submit(SetActivityCodes.class, id, firm.codes());
+        }
         commands.submit(RecordContact.class, id, firm.contact());
     }
 }
