@@ -407,7 +407,8 @@ class ProjectMoneyTest extends ProjectJourney {
         assertThat(told.findValuesAsString("contributor")).containsExactly("Fundación Semilla");
         assertThat(told.get(0).path("received").decimalValue()).isEqualByComparingTo("30");
         assertThat(told.get(0).path("spent").decimalValue()).isEqualByComparingTo("20");
-        assertThat(page("director", "/projects/" + id)).contains("recibido 30, gastado 20");
+        assertThat(page("director", "/projects/" + id))
+                .contains("recibido 30, ejecutado 20 sin los gastos compartidos");
     }
 
     @Test

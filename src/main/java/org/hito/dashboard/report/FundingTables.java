@@ -61,7 +61,14 @@ public class FundingTables {
             cells.add(position, surplus.signum() == 0 ? ReportRows.BLANK : surplus);
             return cells;
         });
-        return text.table(title, columns, rows, "");
+        return text.table(title, columns, rows, note(totals));
+    }
+
+    /** A pledge counts in the year in which it is due, so a year can receive more than was pledged for it. Empty otherwise. */
+    public String note(List<Money> money) {
+        return money.stream().anyMatch(it -> it.received().compareTo(it.pledged()) > 0)
+                ? text.get("funding.year.received-elsewhere")
+                : "";
     }
 
     /** The pledges that exceed the budget of their own initiative, and so fill no gap. */

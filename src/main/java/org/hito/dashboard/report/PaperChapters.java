@@ -49,6 +49,7 @@ class PaperChapters {
     private final PlanMoved planMoved;
     private final CommunityProfile community;
     private final Amounts amounts;
+    private final FundingTables funding;
 
     PaperChapters(
             ReportRows content,
@@ -57,7 +58,8 @@ class PaperChapters {
             ReportText text,
             PlanMoved planMoved,
             CommunityProfile community,
-            Amounts amounts) {
+            Amounts amounts,
+            FundingTables funding) {
         this.content = content;
         this.achievements = achievements;
         this.figures = figures;
@@ -65,6 +67,7 @@ class PaperChapters {
         this.planMoved = planMoved;
         this.community = community;
         this.amounts = amounts;
+        this.funding = funding;
     }
 
     List<PaperPart> of(Report report) {
@@ -155,6 +158,7 @@ class PaperChapters {
             case BUDGET_LINES -> text.get("report.budget-lines.year", year);
             case INDICATORS ->
                 text.get("report.indicators", text.format(report.period().to()));
+            case STATUS -> text.get("report.status.current");
             case MONEY -> text.get("report.money.all");
             case DECISIONS ->
                 text.get(
@@ -174,6 +178,8 @@ class PaperChapters {
                     running.done(),
                     running.actions().size());
         }
-        return "";
+        return section == ReportSection.YEAR_MONEY
+                ? funding.note(chapter.funds().money())
+                : "";
     }
 }

@@ -16,6 +16,7 @@ import org.hito.initiative.InitiativeList;
 import org.hito.initiative.MilestonePlan.Move;
 import org.hito.initiative.Phase;
 import org.hito.initiative.SettledThings;
+import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.RunningYear;
 import org.hito.organisation.register.FirmSize;
 import org.hito.organisation.register.RegisteredActor;
@@ -71,7 +72,7 @@ class ReportRows {
                                 calendar.dayOf(it.decidedAt())));
             case STATUS -> rows(line.health().dimensions(), this::rating);
             case MOVED -> rows(line.health().rescheduled(), this::moved);
-            case PLAN -> chapter.year() == null ? List.of() : plan(chapter.year());
+            case PLAN -> chapter.year() == null ? List.of() : plan(chapter.year(), line.health());
             case INDICATORS -> rows(chapter.indicators(), this::indicator);
             case PROJECTS -> rows(chapter.projects(), it -> project(line, it));
             case FIRMS -> chapter.firms().isEmpty() ? List.of() : List.of(firms(chapter.firms()));
@@ -92,8 +93,8 @@ class ReportRows {
 
     String mainReason(Health health) {
         List<Health.Reason> reasons = health.reasons();
-        if (reasons.isEmpty()) {
-            return health.overall().needsAttention() ? text.get("health.restricted") : BLANK;
+        if (reasons.isEmpty() || health.restricted()) {
+            return health.restricted() ? text.get("health.restricted") : BLANK;
         }
         return reasons.get(0).text() + (reasons.size() == 1 ? "" : " · " + text.get("health.more", reasons.size() - 1));
     }
@@ -160,15 +161,17 @@ class ReportRows {
         return row(text.get("health.dimension." + rating.name()), rating.level(), String.join(" ", reasons));
     }
 
-    private List<List<Object>> plan(RunningYear running) {
+    private List<List<Object>> plan(RunningYear running, Health health) {
         return rows(
                 running.actions(),
-                it -> row(
-                        it.name(),
-                        it.owner(),
-                        it.end(),
-                        it.progress(),
-                        text.get("report.action." + running.stateOf(it, calendar.today()))));
+                it -> row(it.name(), it.owner(), it.end(), it.progress(), state(running, it, health)));
+    }
+
+    private String state(RunningYear running, YearAction action, Health health) {
+        String state = text.get("report.action." + running.stateOf(action, calendar.today()));
+        boolean moved = health.rescheduled().stream()
+                .anyMatch(it -> it.url().endsWith(action.id().toString()));
+        return moved && !action.done() ? text.get("report.action.moved", state) : state;
     }
 
     private List<Object> indicator(ReadIndicator read) {

@@ -47,7 +47,7 @@ class ReportText {
             return get("health.level." + level);
         }
         if (value instanceof Phase phase) {
-            return get("report.milestone", phase.ordinal() + 1, get("Phase." + phase));
+            return get("report.milestone", phase.number(), get("Phase." + phase));
         }
         if (value instanceof Integer count) {
             return amounts.of(BigDecimal.valueOf(count));

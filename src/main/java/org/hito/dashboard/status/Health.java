@@ -99,6 +99,11 @@ public record Health(
                 .toList();
     }
 
+    /** Whether the overall level comes from records that the reader may not see. */
+    public boolean restricted() {
+        return overall.needsAttention() && reasons().stream().noneMatch(it -> it.level() == overall);
+    }
+
     public Level level(Dimension dimension) {
         return dimensions.stream()
                 .filter(it -> it.name() == dimension)

@@ -61,7 +61,7 @@ class FindingTest {
                 .as("whoever checks the answer is led to the entry too")
                 .contains(led, "href=\"/audit/streams/system/1\"")
                 .as("and told what each answer leads to")
-                .contains("¿Queda resuelto? Sí:", "Hallazgo cerrado", "¿Queda resuelto? Falta algo:");
+                .contains("¿Queda resuelto? Sí:", "Hallazgo cerrado", "¿Queda resuelto? No:");
         assertThat(JsonPath.<String>read(send(200, owner, get(path), ""), "$.status"))
                 .isEqualTo("ANSWERED");
         String page = path.replace("/api", "");

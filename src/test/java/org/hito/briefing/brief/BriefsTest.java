@@ -60,8 +60,8 @@ class BriefsTest {
                 .flatExtracting(Brief.Section::lines)
                 .extracting(Brief.Line::text)
                 .contains(
-                        "No hay entidades públicas en el registro de actores.",
-                        "No hay instituciones académicas en el registro de actores.");
+                        "No hay entidades públicas entre los participantes.",
+                        "No hay instituciones académicas entre los participantes.");
     }
 
     private void submit(CreationScene.Stage stage, String request) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.hito.command.Commands;
 import org.hito.finance.contribution.web.ContributionJson;
 import org.hito.finance.contribution.web.ContributionViews;
@@ -107,7 +108,9 @@ class FundingPages {
         }
         FundingPeriod period = periods.of(initiative.id(), year);
         SortedSet<Integer> years = new TreeSet<>(period.years());
-        years.add(current);
+        // A year without any entry still has a budget.
+        int first = years.isEmpty() ? current : Math.min(years.first(), current);
+        IntStream.rangeClosed(first, current).forEach(years::add);
         years.add(Objects.requireNonNullElse(year, current));
         ClosedYear closed = year == null || year >= current || !team.readsConfidential(initiative)
                 ? null

@@ -32,6 +32,11 @@ class FirmsMenu {
     }
 
     @Bean
+    PagePart interactionsPart() {
+        return PagePart.of("/actors", 5, "interaction.title", "/interactions").when(Reader::seesWork);
+    }
+
+    @Bean
     SectionPage needsSectionPage() {
         return SectionPage.of(InitiativeSection.FIRMS, 20, "menu.initiative.needs", "/needs")
                 .when(Reader::seesWork);
@@ -72,6 +77,7 @@ class FirmsMenu {
     @Bean
     PagePart marketsPart() {
         return PagePart.of("/deals", 20, "business.abroad", "/markets")
+                .unfolded()
                 .when(Reader::seesWork)
                 .when(reader -> reader.initiative().hasOperated());
     }
