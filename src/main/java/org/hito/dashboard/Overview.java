@@ -95,7 +95,7 @@ public class Overview {
         UUID reader = people.current().id();
         return new Glance(
                 sight.submittedOnly() ? null : nextSteps.of(initiative.id(), all),
-                all.stream().filter(Round::open).toList(),
+                all.stream().filter(it -> it.open() || it.held()).toList(),
                 all.stream()
                         .filter(it -> it.end().status() == RoundStatus.CLOSED)
                         .limit(DECISIONS)

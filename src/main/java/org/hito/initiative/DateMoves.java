@@ -1,5 +1,7 @@
 package org.hito.initiative;
 
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.context.MessageSource;
 import static java.util.stream.Collectors.collectingAndThen;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
@@ -50,8 +52,12 @@ public class DateMoves {
     /** JSON pointers into the data of an event. Names in the audit log are permanent. */
     private record Fields(String id, String from, String to) {}
 
-    private static final Map<String, Fields> EVENTS = Map.of(
-            "initiative.replanned", new Fields("/milestone", "/planned/before", "/planned/after"),
+    private static final String AFTER_HOLD = "initiative.given-time-back";
+
+    private static final Fields MILESTONE = new Fields("/milestone", "/planned/before", "/planned/after");
+
+    private static final Map<String, Fields> EVENTS = Map.of(AFTER_HOLD, MILESTONE,
+            "initiative.replanned", MILESTONE,
             "operation.action-moved", new Fields("/planAction", "/end/before", "/end/after"),
             "actor.contribution-rescheduled", new Fields("/contribution", "/dueBefore", "/due"));
 
@@ -64,11 +70,13 @@ public class DateMoves {
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final CommunityCalendar calendar;
+private final MessageSource messages;
 
-    DateMoves(JdbcClient jdbc, JsonMapper json, CommunityCalendar calendar) {
+    DateMoves(JdbcClient jdbc, JsonMapper json, CommunityCalendar calendar, MessageSource messages) {
         this.jdbc = jdbc;
         this.json = json;
         this.calendar = calendar;
+this.messages = messages;
     }
 
     public Moves in(UUID initiative) {
@@ -106,11 +114,12 @@ public class DateMoves {
         try {
             JsonNode data = json.readTree(entry.data());
             String id = data.at(fields.id()).asString("");
-            DateMove move = new DateMove(
-                    LocalDate.parse(data.at(fields.from()).asString("")),
-                    LocalDate.parse(data.at(fields.to()).asString("")),
-                    calendar.dayOf(entry.at()),
-                    data.hasNonNull("grounds") ? data.path("grounds").asString() : null);
+            LocalDate from = LocalDate.parse(data.at(fields.from()).asString(""));
+LocalDate to = LocalDate.parse(data.at(fields.to()).asString(""));
+LocalDate on = calendar.dayOf(entry.at());
+DateMove move = entry.event().equals(AFTER_HOLD)
+ ? new DateMove(from, to, on, false, messages.getMessage("moved.after-hold", null, LocaleContextHolder.getLocale()))
+ : new DateMove(from, to, on, from.isBefore(on), data.hasNonNull("grounds") ? data.path("grounds").asString() : null);
             return new AuditStream(entry.stream()).initiative().map(it -> new Parsed(it, id, move));
         } catch (JacksonException | DateTimeException unreadable) {
             return Optional.empty();

@@ -158,7 +158,7 @@ public class GlobalSearch {
                 it.item().initiative(),
                 null,
                 chosen == null ? null : String.join(", ", chosen),
-                calendar.dayOf(it.openedAt()),
+                calendar.dayOf(Objects.requireNonNullElse(it.end().at(), it.openedAt())),
                 chosen == null ? Objects.toString(it.end().outcome(), null) : null);
     }
 }

@@ -46,7 +46,7 @@ class StatusTexts {
     }
 
     String nameOf(MovedDate moved) {
-        return StringUtils.capitalize(of("report.moved." + moved.kind(), List.of(moved.name())));
+        return moved.name() instanceof Phase phase ? of("report.milestone", List.of(phase.number(), phrase("Phase." + phase))) : of("report.moved." + moved.kind(), List.of(moved.name()));
     }
 
     String of(String key, List<Object> values) {

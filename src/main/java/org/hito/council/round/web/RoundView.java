@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * @param may what the reader may do now: adjourn, ask, ballot, claim, close, deadline, object-to-consent, phone,
  *     propose-consent, recusal, reopen, resume, rule
  * @param parts seats and claims to which the reader may do it, for the page
- * @param end gives the page the name of the status
+ * @param statusKey the message key of the status, for the page
  */
 public record RoundView(
         UUID id,
@@ -86,7 +86,7 @@ public record RoundView(
         @Nullable UUID session,
         List<String> may,
         @JsonIgnore Set<UUID> parts,
-        @JsonIgnore Round.End end) {
+        @JsonIgnore String statusKey, @JsonIgnore boolean movedToSession) {
 
     public record Named(UUID id, String name) {}
 

@@ -174,8 +174,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 papersClosed ? List.of() : round.secretGrounds(),
                 session(round),
                 List.copyOf(may),
-                parts,
-                end);
+                parts, end.label(), end.movedToSession());
     }
 
     private List<UUID> claimsToRuleOn(RoundContext context) {
