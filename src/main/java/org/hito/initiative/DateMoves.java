@@ -1,7 +1,5 @@
 package org.hito.initiative;
 
-import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.context.MessageSource;
 import static java.util.stream.Collectors.collectingAndThen;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
@@ -21,6 +19,8 @@ import org.hito.audit.AuditStream;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.core.JacksonException;
@@ -56,10 +56,15 @@ public class DateMoves {
 
     private static final Fields MILESTONE = new Fields("/milestone", "/planned/before", "/planned/after");
 
-    private static final Map<String, Fields> EVENTS = Map.of(AFTER_HOLD, MILESTONE,
-            "initiative.replanned", MILESTONE,
-            "operation.action-moved", new Fields("/planAction", "/end/before", "/end/after"),
-            "actor.contribution-rescheduled", new Fields("/contribution", "/dueBefore", "/due"));
+    private static final Map<String, Fields> EVENTS = Map.of(
+            AFTER_HOLD,
+            MILESTONE,
+            "initiative.replanned",
+            MILESTONE,
+            "operation.action-moved",
+            new Fields("/planAction", "/end/before", "/end/after"),
+            "actor.contribution-rescheduled",
+            new Fields("/contribution", "/dueBefore", "/due"));
 
     private record Key(Set<UUID> initiatives) {}
 
@@ -70,13 +75,13 @@ public class DateMoves {
     private final JdbcClient jdbc;
     private final JsonMapper json;
     private final CommunityCalendar calendar;
-private final MessageSource messages;
+    private final MessageSource messages;
 
     DateMoves(JdbcClient jdbc, JsonMapper json, CommunityCalendar calendar, MessageSource messages) {
         this.jdbc = jdbc;
         this.json = json;
         this.calendar = calendar;
-this.messages = messages;
+        this.messages = messages;
     }
 
     public Moves in(UUID initiative) {
@@ -115,11 +120,21 @@ this.messages = messages;
             JsonNode data = json.readTree(entry.data());
             String id = data.at(fields.id()).asString("");
             LocalDate from = LocalDate.parse(data.at(fields.from()).asString(""));
-LocalDate to = LocalDate.parse(data.at(fields.to()).asString(""));
-LocalDate on = calendar.dayOf(entry.at());
-DateMove move = entry.event().equals(AFTER_HOLD)
- ? new DateMove(from, to, on, false, messages.getMessage("moved.after-hold", null, LocaleContextHolder.getLocale()))
- : new DateMove(from, to, on, from.isBefore(on), data.hasNonNull("grounds") ? data.path("grounds").asString() : null);
+            LocalDate to = LocalDate.parse(data.at(fields.to()).asString(""));
+            LocalDate on = calendar.dayOf(entry.at());
+            DateMove move = entry.event().equals(AFTER_HOLD)
+                    ? new DateMove(
+                            from,
+                            to,
+                            on,
+                            false,
+                            messages.getMessage("moved.after-hold", null, LocaleContextHolder.getLocale()))
+                    : new DateMove(
+                            from,
+                            to,
+                            on,
+                            from.isBefore(on),
+                            data.hasNonNull("grounds") ? data.path("grounds").asString() : null);
             return new AuditStream(entry.stream()).initiative().map(it -> new Parsed(it, id, move));
         } catch (JacksonException | DateTimeException unreadable) {
             return Optional.empty();

@@ -58,7 +58,7 @@ class PathWordsTest {
         UUID id = UUID.randomUUID();
 
         assertThat(words.said("/charges/" + id + "/payments", Map.of(id, "Asesoría · Panadería La Espiga")))
-                .isEqualTo("«Cobros: Asesoría · Panadería La Espiga»");
+                .isEqualTo("«Cartera: Asesoría · Panadería La Espiga»");
         assertThat(words.said("/api/conditions?initiative=" + id, Map.of(id, "Construcción")))
                 .isEqualTo("«Construcción»");
     }

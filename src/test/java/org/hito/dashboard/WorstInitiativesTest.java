@@ -50,15 +50,15 @@ class WorstInitiativesTest {
         }
         register(director, council.body(), "Zapatos", calendar.today().minusMonths(2));
 
-        for (String path : List.of("/", "/councils")) {
-            assertThat(Answer.of(
-                            mvc,
-                            200,
-                            get(path).with(as.visitor(council.members().get(1)))))
-                    .as(path)
-                    .contains("Zapatos", "Alimentos 7")
-                    .doesNotContain("Alimentos 8");
-        }
+        UUID member = council.members().get(1);
+        assertThat(Answer.of(mvc, 200, get("/councils").with(as.visitor(member))))
+                .contains("Zapatos", "Alimentos 7")
+                .doesNotContain("Alimentos 8");
+        String home = Answer.of(mvc, 200, get("/").with(as.visitor(member)));
+        int attention = home.indexOf("attention-title");
+        assertThat(home.substring(attention, home.indexOf("</section>", attention)))
+                .contains("Zapatos")
+                .doesNotContain("Alimentos");
     }
 
     private void register(UUID director, UUID body, String name, LocalDate due) {

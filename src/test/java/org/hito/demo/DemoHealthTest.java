@@ -50,11 +50,13 @@ class DemoHealthTest {
 
     @Test
     void aProjectOnHoldIsARiskAndAHoldExplainsTheMovedMilestones() {
-        JsonNode health = items("director", "/api/portfolio?q=tecnologias").get(0).path("health");
+        JsonNode health =
+                items("director", "/api/portfolio?q=tecnologias").get(0).path("health");
 
         assertThat(health.findValuesAsString("text")).anyMatch(it -> it.contains("congelados"));
         assertThat(health.path("overall").asString()).isEqualTo("AT_RISK");
-        assertThat(health.path("rescheduled").findValuesAsString("grounds")).containsOnly("La iniciativa estuvo en pausa.");
+        assertThat(health.path("rescheduled").findValuesAsString("grounds"))
+                .containsOnly("La iniciativa estuvo en pausa.");
     }
 
     @Test

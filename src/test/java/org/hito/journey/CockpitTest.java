@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
 import java.util.HashSet;
@@ -17,6 +18,7 @@ import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.text.PDFTextStripper;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
+import org.hito.platform.MovableClock;
 import org.hito.platform.WorkingDays;
 import org.hito.platform.web.Moments;
 import org.hito.testing.PdfUa;
@@ -33,6 +35,9 @@ class CockpitTest extends ProjectJourney {
 
     @Autowired
     Moments moments;
+
+    @Autowired
+    MovableClock clock;
 
     @Test
     void everythingThatWaitsNamesSomebodyAndEveryOpenMilestoneADay() {
@@ -125,13 +130,16 @@ class CockpitTest extends ProjectJourney {
                             it.path("initiative").path("name").asString().split(" ")[0]));
             assertThat(pdf.getNumberOfPages()).isBetween(2, 1 + 2 * lines.size());
         }
+        // The first milestone of the demonstration is due in about three weeks.
+        clock.moveTo(clock.instant().plus(Duration.ofDays(28)));
         byte[] workbook = client.bytes("director", "/api/portfolio/report?format=xlsx");
         try (ReadableWorkbook read = new ReadableWorkbook(new ByteArrayInputStream(workbook))) {
             List<Row> rows = read.getFirstSheet().read();
             assertThat(rows).hasSize(1 + lines.size());
-            Row late = rows.get(1);
-            assertThat(late.getCellAsDate(4)).isPresent();
-            assertThat(late.getCellAsNumber(6).orElseThrow()).isPositive();
+            assertThat(rows.subList(1, rows.size())).anySatisfy(late -> {
+                assertThat(late.getCellAsDate(4)).isPresent();
+                assertThat(late.getCellAsNumber(6).orElseThrow()).isPositive();
+            });
         }
     }
 

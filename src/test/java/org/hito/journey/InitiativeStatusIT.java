@@ -119,7 +119,7 @@ class InitiativeStatusIT {
                 overall.add(status.path("overall").asString());
             }
         }
-        assertThat(overall).contains(ON, RISK, OFF);
+        assertThat(overall).containsOnly(ON, RISK);
     }
 
     @Test

@@ -16,7 +16,6 @@ import org.springframework.context.MessageSourceResolvable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.context.support.DefaultMessageSourceResolvable;
 import org.springframework.stereotype.Component;
-import org.springframework.util.StringUtils;
 
 /** Writes status lines in the reader's language. */
 @Component
@@ -46,7 +45,9 @@ class StatusTexts {
     }
 
     String nameOf(MovedDate moved) {
-        return moved.name() instanceof Phase phase ? of("report.milestone", List.of(phase.number(), phrase("Phase." + phase))) : of("report.moved." + moved.kind(), List.of(moved.name()));
+        return moved.name() instanceof Phase phase
+                ? of("report.milestone", List.of(phase.number(), phrase("Phase." + phase)))
+                : of("report.moved." + moved.kind(), List.of(moved.name()));
     }
 
     String of(String key, List<Object> values) {

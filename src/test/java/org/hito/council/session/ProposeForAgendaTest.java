@@ -92,7 +92,8 @@ class ProposeForAgendaTest {
         for (String path : List.of(round, "/bodies/" + council.body())) {
             assertThat(page(council.chair(), path)).contains("Pasa a sesión").doesNotContainPattern("(?i)aplaz(ad|ó)");
         }
-        assertThat(page(council.director(), "/initiatives/" + council.initiative())).contains("Se decide en la sesión convocada");
+        assertThat(page(council.director(), "/initiatives/" + council.initiative()))
+                .contains("Se decide en la sesión convocada");
         assertThat(page(council.director(), "/initiatives/" + council.initiative() + "/history"))
                 .contains("al orden del día de una sesión")
                 .doesNotContain("aplazó");

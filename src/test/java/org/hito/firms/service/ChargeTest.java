@@ -249,7 +249,7 @@ class ChargeTest {
         assertThat(JsonPath.<List<String>>read(refused, "$.items[*].summary"))
                 .as("whose charge it was")
                 .hasSize(2)
-                .allMatch(it -> it.contains("«Cobros: ") && it.contains(" · Deudora "));
+                .allMatch(it -> it.contains("«Cartera: ") && it.contains(" · Deudora "));
         assertThat(JsonPath.<List<String>>read(by(200, stranger, get("/api/charges"), null), "$.items[*].id"))
                 .doesNotContain(charge);
         send(404, get("/api/forms/record-payment"), null);

@@ -285,7 +285,7 @@ class InitiativeImporterTest {
         Answer.of(mvc, 404, get(preview).with(as.visitor("professional")));
 
         submitPage(columns + "?decimal.5.D=POINT&column.5.C=description&column.5.G=until");
-        String answers = page(preview).split("Datos de la iniciativa y de sus actores")[1];
+        String answers = page(preview).split("Datos de la iniciativa y de sus participantes")[1];
         assertThat(answers).contains("Paga el estudio", "1,25").doesNotContain("50.000.000");
         assertThat(page(submitPage(preview))).contains("Paga el estudio", "Panela del Cañón");
         Answer.of(mvc, 404, get(preview).with(as.visitor("director")));

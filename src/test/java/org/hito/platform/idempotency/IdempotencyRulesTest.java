@@ -48,6 +48,7 @@ class IdempotencyRulesTest {
             "KeptRecord.path",
             "NetworkPages.address",
             "Reason.url",
+            "Rescheduled.url",
             "SentCommunity.address",
             "SentEnrolment.chainLink",
             "WebhookChange.url",

@@ -93,7 +93,7 @@ class MeasurementFileTest {
                 .contains(
                         "Reemplaza el valor de esa fecha: 1\u00a0300",
                         "Muy distinto del resto de la serie",
-                        "El registro no tiene una empresa con ese nombre",
+                        "No hay una empresa con ese nombre",
                         "2099-12-31 es una fecha futura");
     }
 

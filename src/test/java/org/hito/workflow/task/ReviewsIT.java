@@ -136,7 +136,7 @@ class ReviewsIT extends ReleaseTestBase {
         creation.workUntilNothingWaits(stage);
 
         assertThat(dossier(stage, Phase.MOBILISATION))
-                .contains("Sin evaluar: las condiciones del entorno", "Sin evaluar: los tipos de actor")
+                .contains("Sin evaluar: las condiciones del entorno", "Sin evaluar: los tipos de organización")
                 .doesNotContain("Con faltantes");
         for (Phase phase : List.of(Phase.STRATEGY, Phase.STRUCTURING)) {
             creation.council(stage, Vote.APPROVE);

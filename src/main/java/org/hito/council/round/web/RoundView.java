@@ -18,7 +18,6 @@ import org.hito.council.round.Ballot.Way;
 import org.hito.council.round.Condition;
 import org.hito.council.round.EndedBy;
 import org.hito.council.round.RecusalKind;
-import org.hito.council.round.Round;
 import org.hito.council.round.RoundStatus;
 import org.hito.council.rule.ChosenBy;
 import org.hito.council.rule.Outcome;
@@ -86,7 +85,8 @@ public record RoundView(
         @Nullable UUID session,
         List<String> may,
         @JsonIgnore Set<UUID> parts,
-        @JsonIgnore String statusKey, @JsonIgnore boolean movedToSession) {
+        @JsonIgnore String statusKey,
+        @JsonIgnore boolean movedToSession) {
 
     public record Named(UUID id, String name) {}
 

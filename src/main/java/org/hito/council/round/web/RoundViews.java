@@ -174,7 +174,9 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 papersClosed ? List.of() : round.secretGrounds(),
                 session(round),
                 List.copyOf(may),
-                parts, end.label(), end.movedToSession());
+                parts,
+                end.label(),
+                end.movedToSession());
     }
 
     private List<UUID> claimsToRuleOn(RoundContext context) {
