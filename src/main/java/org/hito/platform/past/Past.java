@@ -127,10 +127,6 @@ public class Past {
 
     /** The same of a thing that is known by its id and refused as of any day to whoever may not see it today. */
     public <T> T there(String table, UUID id, Supplier<T> work) {
-        return there(table, "id", id, () -> ifOpenNow(id, work));
-    }
-
-    private <T> T ifOpenNow(UUID id, Supplier<T> work) {
         if (PastMoment.read() != null) {
             try {
                 now(work);
@@ -138,9 +134,10 @@ public class Past {
                 if (!now(() -> annulled.stream().anyMatch(it -> it.isReadable(id)))) {
                     throw missing;
                 }
+                return work.get();
             }
         }
-        return work.get();
+        return orNotYet(work, () -> first(table, "id", id));
     }
 
     private Optional<Instant> first(String table, String key, UUID id) {
