@@ -209,13 +209,17 @@ class ListExportIT {
     private MockHttpServletResponse open(String user, String path) throws Exception {
         String url = Pattern.compile("\\{(\\w+)}")
                 .matcher(path)
-                .replaceAll(it -> jdbc.queryForObject(
-                        it.group(1).equals("initiative")
-                                ? ENERGY
-                                : "SELECT id FROM %s WHERE initiative = (%s) LIMIT 1".formatted(it.group(1), ENERGY),
-                        String.class));
+                .replaceAll(it -> jdbc.queryForObject(sampleOf(it.group(1)), String.class));
         return mvc.perform(get(url).header("Accept-Language", "es").with(as.visitor(user)))
                 .andReturn()
                 .getResponse();
+    }
+
+    /** A contribution shows its list only if it has movements. */
+    private static String sampleOf(String table) {
+        String condition = table.equals("contribution") ? "id IN (SELECT contribution FROM finance_movement)" : "true";
+        return table.equals("initiative")
+                ? ENERGY
+                : "SELECT id FROM %s WHERE initiative = (%s) AND %s LIMIT 1".formatted(table, ENERGY, condition);
     }
 }

@@ -71,7 +71,10 @@ class ChangedModelsIT extends ReleaseTestBase {
                 .doesNotContain("Paso nuevo");
         assertThat(page(stage, diagram + "/steps/" + STEP, "en")).contains("State the bet", "Earlier help");
         assertThat(page(stage, "/tasks/" + task.getId(), "en"))
-                .contains("State the bet", "Earlier help", xml)
+                .contains("State the bet", "Earlier help")
+                .doesNotContain("Paso nuevo");
+        assertThat(page(stage, "/tasks/" + task.getId() + "/diagram", "en"))
+                .contains("State the bet", xml)
                 .doesNotContain("Paso nuevo");
         assertThat(page(stage, xml, "en")).contains("State the bet");
         assertThat(Answer.of(
