@@ -46,7 +46,7 @@ class TasksOfManyThingsTest extends ProjectJourney {
         assertThat(after(hold).task())
                 .as("a hold is not undone by what is offered")
                 .isNull();
-        assertThat(after(hold).said()).contains("pausa", "15 ene 2031");
+        assertThat(after(hold).said()).contains("en espera", "15 ene 2031");
         assertThat(tasks("director", held).get(0).path("due").asString()).startsWith("2031-01-1");
 
         String other = propose(Map.of("name", of("Compra de fletes")));
