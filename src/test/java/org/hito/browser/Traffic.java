@@ -5,6 +5,7 @@ import com.microsoft.playwright.PlaywrightException;
 import com.microsoft.playwright.Request;
 import com.microsoft.playwright.options.LoadState;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -53,6 +54,10 @@ class Traffic {
         loaded = false;
         action.run();
         awaitRest();
+    }
+
+    List<String> unanswered() {
+        return underWay.stream().map(Request::url).toList();
     }
 
     void awaitRest() {

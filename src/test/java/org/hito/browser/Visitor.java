@@ -9,6 +9,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.PlaywrightException;
 import com.microsoft.playwright.Response;
+import com.microsoft.playwright.TimeoutError;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.Cookie;
 import com.microsoft.playwright.options.FilePayload;
@@ -128,7 +129,10 @@ class Visitor implements AutoCloseable {
         return this;
     }
 
-    /** A page that renews itself just then takes the way; whoever wanted to go elsewhere goes once more. */
+    /**
+     * Navigates again if the current page reloads itself at that moment, or if the browser reports no load although no request is
+     * running. A request that the server does not answer fails the test.
+     */
     private Response goTo(String path) {
         for (int attempt = 1; attempt < MOST_ATTEMPTS; attempt++) {
             try {
@@ -136,6 +140,11 @@ class Visitor implements AutoCloseable {
                 if (response != null) {
                     return response;
                 }
+            } catch (TimeoutError timeout) {
+                assertThat(traffic.unanswered())
+                        .as("requests without an answer while opening %s", path)
+                        .isEmpty();
+                continue;
             } catch (PlaywrightException taken) {
                 String why = String.valueOf(taken.getMessage());
                 if (!why.contains("ERR_ABORTED") && !why.contains("interrupted by another navigation")) {
