@@ -96,9 +96,7 @@ public class Achievements {
         if (initiatives.isEmpty() || person.has(Role.AUDITOR)) {
             return Set.copyOf(initiatives);
         }
-        return team.membershipsOf(person.id(), initiatives).stream()
-                .map(Team.Member::initiative)
-                .collect(Collectors.toSet());
+        return team.initiativesOf(person.id(), initiatives);
     }
 
     private static Totals sum(List<Total> rows, @Nullable UUID initiative, Predicate<Total> readable) {

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.audit.History;
 import org.hito.council.round.Round;
@@ -175,12 +174,8 @@ public class StartPage {
     }
 
     private List<InitiativeList.Row> own(List<InitiativeList.Row> rows, PersonView person) {
-        Set<UUID> own = team
-                .membershipsOf(
-                        person.id(), rows.stream().map(InitiativeList.Row::id).toList())
-                .stream()
-                .map(Team.Member::initiative)
-                .collect(Collectors.toSet());
+        Set<UUID> own = team.initiativesOf(
+                person.id(), rows.stream().map(InitiativeList.Row::id).toList());
         return rows.stream().filter(it -> own.contains(it.id())).toList();
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.hito.audit.TrailEntry;
 import org.hito.platform.ReadOnce;
 import org.hito.platform.Rows;
@@ -124,6 +125,11 @@ public class Team {
                 .params(initiative, person, role.name())
                 .query(Boolean.class)
                 .single();
+    }
+
+    /** Those of the given initiatives in whose team the person is. */
+    public Set<UUID> initiativesOf(UUID person, Collection<UUID> among) {
+        return membershipsOf(person, among).stream().map(Member::initiative).collect(Collectors.toSet());
     }
 
     /** The parts that a person has in some initiatives. */

@@ -36,13 +36,9 @@ class ReadableFiles {
         if (files.isEmpty() || people.current().has(Role.AUDITOR)) {
             return hits;
         }
-        Set<UUID> own = team
-                .membershipsOf(
-                        people.current().id(),
-                        files.stream().map(SearchHit::initiative).distinct().toList())
-                .stream()
-                .map(Team.Member::initiative)
-                .collect(Collectors.toSet());
+        Set<UUID> own = team.initiativesOf(
+                people.current().id(),
+                files.stream().map(SearchHit::initiative).distinct().toList());
         Set<SearchHit> granted = files.stream()
                 .filter(it -> terms.isSpecific() && !own.contains(it.initiative()))
                 .limit(CHECKED)

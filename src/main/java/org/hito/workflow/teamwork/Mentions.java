@@ -1,15 +1,14 @@
 package org.hito.workflow.teamwork;
 
-import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.hito.platform.SearchWords;
 
 /** Finds the colleagues that a text mentions with an at sign and their full name, first name or username. Case and accents are ignored. */
 final class Mentions {
@@ -28,7 +27,7 @@ final class Mentions {
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|"));
         return Pattern.compile("(?U)(?<!\\w)@(" + names + ")(?![.@-]?\\w)")
-                .matcher(fold(text))
+                .matcher(SearchWords.whole(text))
                 .results()
                 .flatMap(it -> byName.getOrDefault(it.group(1), List.of()).stream())
                 .collect(Collectors.toSet());
@@ -36,12 +35,6 @@ final class Mentions {
 
     private static Map<String, List<Colleague>> groupBy(List<Colleague> team, Function<Colleague, String> name) {
         return team.stream()
-                .collect(Collectors.groupingBy(name.andThen(Mentions::fold), HashMap::new, Collectors.toList()));
-    }
-
-    private static String fold(String text) {
-        return Normalizer.normalize(text, Normalizer.Form.NFD)
-                .replaceAll("\\p{M}", "")
-                .toLowerCase(Locale.ROOT);
+                .collect(Collectors.groupingBy(name.andThen(SearchWords::whole), HashMap::new, Collectors.toList()));
     }
 }
