@@ -32,8 +32,19 @@ public class AchievementRows {
         this.text = text;
     }
 
+    /** The totals. If only some initiatives have a business base, its share says how many they are. */
+    public List<Headline> totalHeadlines(ReportAchievements achievements) {
+        List<Item> items = achievements.initiatives();
+        long withBase = items.stream().filter(it -> it.numbers().baseFirms() > 0).count();
+        return headlines(achievements.total(), withBase, items.size());
+    }
+
     /** Only the numbers that are not zero. */
-    public List<Headline> headlines(Numbers numbers) {
+    List<Headline> headlines(Numbers numbers) {
+        return headlines(numbers, 1, 1);
+    }
+
+    private List<Headline> headlines(Numbers numbers, long withBase, int initiatives) {
         List<Headline> all = new ArrayList<>();
         numbers.sales()
                 .forEach((currency, amount) ->
@@ -48,9 +59,11 @@ public class AchievementRows {
             all.add(new Headline(
                     text.get("report.percent", text.format(percent(numbers))),
                     text.get(
-                            "report.base",
+                            withBase < initiatives ? "report.base.partial" : "report.base",
                             text.format(numbers.participantsInBase()),
-                            text.format(numbers.baseFirms()))));
+                            text.format(numbers.baseFirms()),
+                            withBase,
+                            initiatives)));
         }
         return all;
     }

@@ -124,7 +124,10 @@ public class ReportPaper {
         tables.removeIf(it -> it.rows().isEmpty() && it.note().isEmpty());
         ReportAchievements.Numbers total = report.achievements().total();
         return PaperPart.of(
-                text.get("report.summary"), achievements.headlines(total), achievements.note(total), tables);
+                text.get("report.summary"),
+                achievements.totalHeadlines(report.achievements()),
+                achievements.note(total),
+                tables);
     }
 
     private ReportTable statuses(ExecutiveSummary summary) {

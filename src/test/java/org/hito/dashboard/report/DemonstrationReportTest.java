@@ -53,12 +53,7 @@ class DemonstrationReportTest {
 
     @Test
     void theBudgetOnPageOneAddsUpAcrossAndDown() throws Exception {
-        String page;
-        try (PDDocument pdf = Loader.loadPDF(report(""))) {
-            PDFTextStripper text = new PDFTextStripper();
-            text.setEndPage(1);
-            page = text.getText(pdf);
-        }
+        String page = firstPage("");
         String table =
                 page.substring(page.indexOf("Financiación de la operación"), page.indexOf("Estado de las iniciativas"));
         List<long[]> rows = BUDGET_ROW
@@ -109,6 +104,12 @@ class DemonstrationReportTest {
     }
 
     @Test
+    void theShareOfTheBusinessBaseSaysHowManyInitiativesItCovers() throws Exception {
+        assertThat(firstPage("").replaceAll("\\s+", " ")).contains("con datos de 1 de 6 iniciativas");
+        assertThat(firstPage("?q=energia")).doesNotContain("con datos de");
+    }
+
+    @Test
     void theCouncilSeesATotalOfSales() {
         String path = "/api/portfolio/achievements?q=energia";
 
@@ -125,6 +126,14 @@ class DemonstrationReportTest {
 
     private JsonNode get(String path) {
         return client.get("director", path).must(200).body();
+    }
+
+    private String firstPage(String query) throws Exception {
+        try (PDDocument pdf = Loader.loadPDF(report(query))) {
+            PDFTextStripper text = new PDFTextStripper();
+            text.setEndPage(1);
+            return text.getText(pdf);
+        }
     }
 
     private byte[] report(String query) throws Exception {
