@@ -6,7 +6,7 @@ import { join } from "node:path";
 import ts from "typescript";
 
 const here = import.meta.dirname;
-const guide = readFileSync(join(here, "../../../docs/integration.md"), "utf8");
+const guide = readFileSync(join(here, "../../../docs/integrating/integration.md"), "utf8");
 
 cpSync(here, ".", { recursive: true });
 cpSync(join(here, "../package.json"), "package.json");

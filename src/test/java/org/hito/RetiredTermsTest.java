@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** User-facing text uses the terms of src/docs/glossary.md, not the ones that they replaced. */
+/** User-facing text uses the terms of src/docs/reference/glossary.md, not the ones that they replaced. */
 class RetiredTermsTest {
 
     private static final Pattern SPANISH =

@@ -25,7 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Declares a plain record: one row that people enter in one form. A bean of this class gives it storage, the commands that add, correct
- * and annul it, a list with its export, a page and an API. The guide is {@code src/docs/add-a-record-type.md}.
+ * and annul it, a list with its export, a page and an API. The guide is {@code src/docs/developing/add-a-record-type.md}.
  *
  * <p>The record's components are the table's columns and the form's fields. Paths, the read rule and the audit events come from its
  * {@link RecordType}. The hooks apply both to a new record and to a correction; the row of a new record has only its ids.

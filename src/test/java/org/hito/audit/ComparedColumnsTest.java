@@ -222,7 +222,7 @@ public class ComparedColumnsTest {
 
     @Test
     void the_manual_names_each_exception() throws IOException {
-        String manual = Files.readString(Path.of("src/docs/auditing.md"));
+        String manual = Files.readString(Path.of("src/docs/using/auditing.md"));
         String exceptions =
                 manual.substring(manual.indexOf("| not compared |"), manual.indexOf("### Data from earlier versions"));
 

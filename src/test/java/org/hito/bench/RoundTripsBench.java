@@ -92,7 +92,7 @@ class RoundTripsBench {
         });
     }
 
-    /** The counts as they are; whoever raises one says why in the commit, and writes it into src/docs/measures.md. */
+    /** The counts as they are; whoever raises one says why in the commit, and writes it into src/docs/reference/measures.md. */
     private static final int COMPLETE = 18;
 
     private static final int BALLOT = 25;

@@ -19,7 +19,7 @@ import org.hito.GeneratedDocs;
 import org.hito.form.FormContentTest.Form;
 import org.junit.jupiter.api.Test;
 
-/** Generates {@code src/docs/form-list.md} from the form files, their English titles and the process models. */
+/** Generates {@code src/docs/reference/form-list.md} from the form files, their English titles and the process models. */
 class FormListTest {
 
     private static final Pattern FORM_REFERENCE = Pattern.compile("camunda:formRef=\"([^\"]+)\"");
@@ -42,7 +42,7 @@ class FormListTest {
                     String.join(", ", models.getOrDefault(form.name(), Set.of()))));
         }
 
-        GeneratedDocs.assertUpToDate("form-list.md", table.toString());
+        GeneratedDocs.assertUpToDate("reference/form-list.md", table.toString());
     }
 
     private static Properties englishTexts() throws IOException {

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that cross-cutting code needs to know about one kind of record. Each method returns a copy with one more {@link Aspect}.
- * A {@link RecordDeclaration} registers the result. The guide is {@code src/docs/add-a-record-type.md}.
+ * A {@link RecordDeclaration} registers the result. The guide is {@code src/docs/developing/add-a-record-type.md}.
  *
  * <p>SQL in a declaration may use the tables of its own module and of the modules that it depends on.
  *

@@ -5,9 +5,9 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
- * @param scheduled whether this instance sends [webhook](webhooks.md) deliveries
+ * @param scheduled whether this instance sends [webhook](../integrating/webhooks.md) deliveries
  * @param keep how long a finished delivery stays in the delivery log
- * @param encryptionKey a random text of at least 32 characters that [encrypts](webhooks.md#encrypt-urls-and-secrets) the URLs and secrets of
+ * @param encryptionKey a random text of at least 32 characters that [encrypts](../integrating/webhooks.md#encrypt-urls-and-secrets) the URLs and secrets of
  *     webhooks. All instances need the same one
  * @param previousEncryptionKey the former key, for the one start that replaces or removes it
  */

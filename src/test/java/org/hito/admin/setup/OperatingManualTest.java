@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** The installation guide and the files that it installs work as written and agree with each other. */
 class OperatingManualTest {
 
-    private static final String MANUAL = "src/docs/operating.md";
+    private static final String MANUAL = "src/docs/operating/installation.md";
     private static final String UNIT = "src/packaging/hito.service";
 
     /** Managed PostgreSQL services give their customers such a role. */

@@ -192,7 +192,7 @@ class EventFeedTest {
 
     @Test
     void everyTypeHasASourceALabelAndALineInTheManual(@Autowired EventTypes types) throws IOException {
-        List<String> manual = Files.readAllLines(Path.of("src/docs/events.md"));
+        List<String> manual = Files.readAllLines(Path.of("src/docs/integrating/events.md"));
 
         assertThat(records.all(PublishedEvents.class))
                 .flatExtracting(PublishedEvents::sources)

@@ -20,7 +20,7 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.FileSystemResource;
 
 /**
- * Generates the table in {@code src/docs/settings.md}. A setting is described where it is declared: by the {@code @param} of its
+ * Generates the table in {@code src/docs/reference/settings.md}. A setting is described where it is declared: by the {@code @param} of its
  * {@code @ConfigurationProperties} record, or by the comment above its name in {@value KnownSettings#LIST}.
  */
 class SettingsReferenceTest {
@@ -52,7 +52,7 @@ class SettingsReferenceTest {
             String defaultValue = it.defaultValue().isEmpty() ? "not set" : "`" + it.defaultValue() + "`";
             table.append(GeneratedDocs.row("`" + it.name() + "`", defaultValue, it.description()));
         }
-        GeneratedDocs.assertUpToDate("settings.md", table.toString());
+        GeneratedDocs.assertUpToDate("reference/settings.md", table.toString());
     }
 
     /** The default of a listed setting comes from application.yaml, or else from its placeholder in the code. */
