@@ -1,12 +1,7 @@
 package org.hito.dashboard.web;
 
 import java.util.List;
-import org.hito.dashboard.OperatingSummary;
 import org.hito.dashboard.Overview;
-import org.hito.dashboard.status.Health;
-import org.hito.dashboard.status.InitiativeHealth;
-import org.hito.finance.totals.FundingPeriod;
-import org.hito.finance.totals.FundingPeriods;
 import org.hito.initiative.BesideOverview;
 import org.hito.initiative.EndTold;
 import org.hito.initiative.Initiative;
@@ -30,38 +25,32 @@ class InitiativePage {
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final Overview overview;
-    private final InitiativeHealth health;
-    private final OperatingSummary operating;
     private final TeamAccess team;
     private final PlanInSight plan;
     private final Moments moments;
     private final ObjectProvider<BesideOverview> beside;
     private final ObjectProvider<EndTold> ends;
-    private final FundingPeriods periods;
+    private final InitiativeStatusSection status;
 
     InitiativePage(
             InitiativeAccess access,
             InitiativeFrames frames,
             Overview overview,
-            InitiativeHealth health,
-            OperatingSummary operating,
             TeamAccess team,
             PlanInSight plan,
             Moments moments,
             ObjectProvider<BesideOverview> beside,
             ObjectProvider<EndTold> ends,
-            FundingPeriods periods) {
+            InitiativeStatusSection status) {
         this.access = access;
         this.frames = frames;
         this.overview = overview;
-        this.health = health;
-        this.operating = operating;
         this.team = team;
         this.plan = plan;
         this.moments = moments;
         this.beside = beside;
         this.ends = ends;
-        this.periods = periods;
+        this.status = status;
     }
 
     @GetMapping("/initiatives/{id}")
@@ -70,13 +59,7 @@ class InitiativePage {
         model.addAttribute("initiative", frames.of(initiative));
         model.addAttribute("phases", frames.line(initiative));
         model.addAttribute("glance", overview.of(initiative));
-        Health status = health.of(initiative.id());
-        model.addAttribute("health", status);
-        var operation = operating.of(initiative);
-        model.addAttribute("operating", operation.orElse(null));
-        if (operation.isPresent() || !status.money().isEmpty()) {
-            addFunds(initiative, status, model);
-        }
+        status.addTo(model, initiative);
         model.addAttribute("records", team.records(initiative));
         model.addAttribute("maySpend", team.memberPermission(initiative).isGranted());
         model.addAttribute("today", moments.today());
@@ -96,15 +79,6 @@ class InitiativePage {
                                 .orElse(null)
                         : null);
         return "portfolio/initiative";
-    }
-
-    /** The money is that of the current year, and of all years once the initiative has ended. */
-    private void addFunds(Initiative initiative, Health status, Model model) {
-        FundingPeriod period = initiative.status().open()
-                ? periods.of(initiative.id(), moments.today().getYear())
-                : null;
-        model.addAttribute("period", period);
-        model.addAttribute("funds", (period == null ? status : status.in(period)).money());
     }
 
     private List<BesideOverview.Line> beside(Initiative initiative) {

@@ -5,8 +5,6 @@ import org.hito.command.Commands;
 import org.hito.command.Target;
 import org.hito.council.minutes.DraftDesk;
 import org.hito.council.minutes.Minutes;
-import org.hito.council.minutes.MinutesExtracts;
-import org.hito.council.minutes.MinutesFile;
 import org.hito.council.minutes.MinutesList;
 import org.hito.council.minutes.MinutesPaper;
 import org.hito.council.minutes.MinutesStatus;
@@ -25,10 +23,8 @@ import org.hito.platform.StateMoved;
 import org.hito.platform.list.Lists;
 import org.hito.platform.list.PageFilter;
 import org.hito.platform.list.RecordList;
-import org.hito.platform.past.TodayOnly;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
-import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -46,7 +42,6 @@ class MinutesPages {
     private final MinutesList list;
     private final MinutesViews views;
     private final MinutesPaper paper;
-    private final MinutesExtracts extracts;
     private final DemoProfile demo;
     private final WrittenVotes votes;
     private final Commands commands;
@@ -59,22 +54,20 @@ class MinutesPages {
             MinutesList list,
             MinutesViews views,
             MinutesPaper paper,
-            MinutesExtracts extracts,
             DemoProfile demo,
             WrittenVotes votes,
-            DraftDesk draft,
             Commands commands,
+            DraftDesk draft,
             IdentityChecks checks,
             FreshPassword freshPassword,
             Lists lists) {
         this.list = list;
         this.views = views;
         this.paper = paper;
-        this.extracts = extracts;
         this.demo = demo;
         this.votes = votes;
-        this.draft = draft;
         this.commands = commands;
+        this.draft = draft;
         this.checks = checks;
         this.freshPassword = freshPassword;
         this.lists = lists;
@@ -120,25 +113,6 @@ class MinutesPages {
         model.addAttribute("commentsUntil", draft.commentsUntil(minutes).orElse(null));
         model.addAttribute("demo", demo.on());
         return "council/minutes";
-    }
-
-    @GetMapping(value = "/{id}/pdf", produces = "application/pdf")
-    ResponseEntity<byte[]> pdf(@PathVariable String id) {
-        Minutes minutes = list.visible(Ids.of(id));
-        return MinutesDownload.of(paper.file(minutes, MinutesViews.language()));
-    }
-
-    @GetMapping(value = "/{id}/annex.pdf", produces = "application/pdf")
-    ResponseEntity<byte[]> annex(@PathVariable String id) {
-        Minutes minutes = list.visible(Ids.of(id));
-        return MinutesDownload.of(paper.readableAnnex(minutes, MinutesViews.language()));
-    }
-
-    @TodayOnly
-    @GetMapping(value = "/{id}/extracts/{initiative}", produces = "application/pdf")
-    ResponseEntity<byte[]> extract(@PathVariable String id, @PathVariable String initiative) {
-        MinutesFile file = extracts.read(Ids.of(id), Ids.of(initiative), MinutesViews.language());
-        return MinutesDownload.of(file);
     }
 
     @PostMapping("/{id}/signatures")

@@ -14,12 +14,9 @@ import org.hito.initiative.DelaySplit;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.operation.plan.YearAction;
 import org.hito.operation.year.ActionAccess;
-import org.hito.operation.year.ActionLinks;
-import org.hito.operation.year.ActionStart;
 import org.hito.operation.year.PlannedAction;
 import org.hito.operation.year.SentProgress;
 import org.hito.operation.year.TellAction;
-import org.hito.operation.year.WaitingActions;
 import org.hito.operation.year.Year;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
@@ -27,7 +24,6 @@ import org.hito.platform.InvalidData;
 import org.hito.platform.ProblemException;
 import org.hito.platform.StateMoved;
 import org.hito.platform.WorkingDays;
-import org.hito.results.start.StartingPoints;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -47,40 +43,31 @@ class ActionPages {
     private static final String PAGE = "operation/action";
 
     private final TellAction tell;
-    private final ActionStart start;
-    private final WaitingActions waiting;
-    private final StartingPoints points;
-    private final ActionLinks links;
     private final InitiativeFrames frames;
     private final ActionAccess access;
     private final Commands commands;
     private final CommunityCalendar calendar;
     private final WorkingDays days;
     private final DateMoves dateMoves;
+    private final ActionPrerequisitesSection prerequisites;
 
     ActionPages(
             TellAction tell,
-            ActionStart start,
-            WaitingActions waiting,
-            StartingPoints points,
-            ActionLinks links,
             InitiativeFrames frames,
             ActionAccess access,
             Commands commands,
             CommunityCalendar calendar,
             WorkingDays days,
-            DateMoves dateMoves) {
+            DateMoves dateMoves,
+            ActionPrerequisitesSection prerequisites) {
         this.tell = tell;
-        this.start = start;
-        this.waiting = waiting;
-        this.points = points;
-        this.links = links;
         this.frames = frames;
         this.access = access;
         this.commands = commands;
         this.calendar = calendar;
         this.days = days;
         this.dateMoves = dateMoves;
+        this.prerequisites = prerequisites;
     }
 
     /** The action that the path names. */
@@ -182,10 +169,7 @@ class ActionPages {
         model.addAttribute("year", year.number());
         model.addAttribute("action", action);
         model.addAttribute("earlierMoves", moves(subject));
-        model.addAttribute("missing", start.missing(year, action).orElse(null));
-        model.addAttribute("awaited", action.ahead() ? waiting.awaited(year, action.id()) : List.of());
-        model.addAttribute("from", points.of(action.id()));
-        model.addAttribute("owned", links.of(action.id()).orElse(null));
+        prerequisites.addTo(model, year, action);
         model.addAttribute("sent", sent);
         if (!model.containsAttribute("errors")) {
             model.addAttribute("errors", List.<InvalidData.Error>of());

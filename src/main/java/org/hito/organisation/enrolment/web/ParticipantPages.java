@@ -11,12 +11,9 @@ import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeFrame;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.organisation.contact.NewsSubscribers;
-import org.hito.organisation.enrolment.ApplyRegionChanges;
 import org.hito.organisation.enrolment.Enrolment;
 import org.hito.organisation.enrolment.Enrolments;
 import org.hito.organisation.enrolment.ListEnrolment;
-import org.hito.organisation.enrolment.RegionChanges;
-import org.hito.organisation.enrolment.RegionSetting;
 import org.hito.organisation.enrolment.RequestEnrolment;
 import org.hito.organisation.register.ActorKind;
 import org.hito.organisation.register.ActorRegister;
@@ -59,10 +56,9 @@ class ParticipantPages {
     private final InitiativeAccess access;
     private final InitiativeFrames frames;
     private final Commands commands;
-    private final RegionChanges regionChanges;
-    private final RegionSetting region;
     private final Lists lists;
     private final ListEnrolment listEnrolment;
+    private final ParticipantRegionSection region;
 
     ParticipantPages(
             ActorRegister register,
@@ -72,10 +68,9 @@ class ParticipantPages {
             InitiativeAccess access,
             InitiativeFrames frames,
             Commands commands,
-            RegionChanges regionChanges,
-            RegionSetting region,
             Lists lists,
-            ListEnrolment listEnrolment) {
+            ListEnrolment listEnrolment,
+            ParticipantRegionSection region) {
         this.register = register;
         this.subscribers = subscribers;
         this.enrolments = enrolments;
@@ -83,10 +78,9 @@ class ParticipantPages {
         this.access = access;
         this.frames = frames;
         this.commands = commands;
-        this.regionChanges = regionChanges;
-        this.region = region;
         this.lists = lists;
         this.listEnrolment = listEnrolment;
+        this.region = region;
     }
 
     @GetMapping("/initiatives/{id}/actors")
@@ -124,15 +118,12 @@ class ParticipantPages {
         List<Enrolment> proposals = enrolments.of(initiative.id());
         InitiativeFrame frame = frames.of(initiative);
         model.addAttribute("initiative", frame);
-        model.addAttribute("municipalities", region.explaining(proposals));
+        region.addTo(model, initiative, proposals);
         model.addAttribute("mayImport", listEnrolment.permission(initiative).isGranted());
         model.addAttribute(
                 "mayPropose", frame.endedOn() == null && commands.permits(RequestEnrolment.class, initiative));
         model.addAttribute(
                 "mayExportContacts", subscribers.permission(initiative).isGranted());
-        model.addAttribute(
-                "regionChanges",
-                commands.permits(ApplyRegionChanges.class, initiative) ? regionChanges.of(initiative.id()) : List.of());
         List<ParticipantRow> rows = ParticipantRow.merge(
                 registered, proposals.stream().map(views::view).toList());
         model.addAttribute("counts", Counts.of(registered, rows));

@@ -9,12 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.hito.command.Commands;
 import org.hito.command.None;
-import org.hito.initiative.Initiative;
 import org.hito.organisation.activity.OrganisationActivities;
 import org.hito.organisation.contact.web.ContactCards;
-import org.hito.organisation.enrolment.Enrolment;
-import org.hito.organisation.enrolment.Enrolments;
-import org.hito.organisation.enrolment.web.EnrolmentViews;
 import org.hito.organisation.overview.FirmProfile;
 import org.hito.organisation.overview.FirmProfiles;
 import org.hito.organisation.register.AboutOrganisation.Line;
@@ -55,12 +51,11 @@ class FirmPage {
     private final GivenAndReceived givenAndReceived;
     private final ContactCards contacts;
     private final Todos todos;
-    private final Enrolments enrolments;
-    private final EnrolmentViews enrolmentViews;
     private final OrganisationActivities activities;
     private final Commands commands;
     private final MessageSource messages;
     private final CommunityCalendar calendar;
+    private final FirmInitiativesSection initiatives;
 
     FirmPage(
             Organisations organisations,
@@ -68,23 +63,21 @@ class FirmPage {
             GivenAndReceived givenAndReceived,
             ContactCards contacts,
             Todos todos,
-            Enrolments enrolments,
-            EnrolmentViews enrolmentViews,
             OrganisationActivities activities,
             Commands commands,
             MessageSource messages,
-            CommunityCalendar calendar) {
+            CommunityCalendar calendar,
+            FirmInitiativesSection initiatives) {
         this.organisations = organisations;
         this.profiles = profiles;
         this.givenAndReceived = givenAndReceived;
         this.contacts = contacts;
         this.todos = todos;
-        this.enrolments = enrolments;
-        this.enrolmentViews = enrolmentViews;
         this.activities = activities;
         this.commands = commands;
         this.messages = messages;
         this.calendar = calendar;
+        this.initiatives = initiatives;
     }
 
     /** Bookmarks may name the contacts, which only the team may open. */
@@ -114,7 +107,7 @@ class FirmPage {
         model.addAttribute("similar", PastMoment.read() == null ? organisations.similar(organisation) : List.of());
         model.addAttribute("kept", commands.permits(RegisterOrganisation.class, None.NONE));
         addTimeline(organisation, query, model);
-        addInitiatives(organisation, model);
+        initiatives.addTo(model, organisation);
         return "actor/organisation";
     }
 
@@ -127,19 +120,6 @@ class FirmPage {
         model.addAttribute("funder", !given.items().isEmpty());
         model.addAttribute("olderContributions", given.next());
         model.addAttribute("olderServices", received.next());
-    }
-
-    private void addInitiatives(Organisation organisation, Model model) {
-        List<Enrolment> enrolled = enrolments.ofFirm(organisation.id());
-        List<Initiative> others = organisations.initiatives(organisation).stream()
-                .filter(it -> enrolled.stream().noneMatch(of -> of.initiative().equals(it.id())))
-                .toList();
-        model.addAttribute(
-                "enrolments", enrolled.stream().map(enrolmentViews::view).toList());
-        model.addAttribute("initiatives", others);
-        model.addAttribute(
-                "identity",
-                enrolmentViews.named(enrolments.identity(organisation.id()).orElse(null)));
     }
 
     /** Its tax id, kind and municipality, in one line. */
