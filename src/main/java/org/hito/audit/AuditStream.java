@@ -2,6 +2,7 @@ package org.hito.audit;
 
 import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** A chain of entries of its own, so that writers do not wait for strangers. */
 public record AuditStream(String name) {
@@ -24,6 +25,16 @@ public record AuditStream(String name) {
         return name.startsWith(INITIATIVE)
                 ? Optional.of(UUID.fromString(name.substring(INITIATIVE.length())))
                 : Optional.empty();
+    }
+
+    /** The initiative's stream, or the system's if there is no initiative. */
+    public static AuditStream initiativeOrSystem(@Nullable UUID initiative) {
+        return initiative == null ? SYSTEM : initiative(initiative);
+    }
+
+    /** The initiative's stream, or the body's if there is no initiative. */
+    public static AuditStream initiativeOrBody(@Nullable UUID initiative, UUID body) {
+        return initiative == null ? body(body) : initiative(initiative);
     }
 
     /** Seats and rules of a body. */

@@ -36,6 +36,6 @@ public record StoredRow(UUID id, @Nullable UUID owner, String title, String page
     }
 
     AuditStream stream() {
-        return owner == null ? AuditStream.SYSTEM : AuditStream.initiative(owner);
+        return AuditStream.initiativeOrSystem(owner);
     }
 }

@@ -28,6 +28,6 @@ public record ImportBatch(UUID id, String kind, @Nullable UUID initiative, Strin
     }
 
     AuditStream stream() {
-        return initiative == null ? AuditStream.SYSTEM : AuditStream.initiative(initiative);
+        return AuditStream.initiativeOrSystem(initiative);
     }
 }

@@ -166,7 +166,7 @@ public class ProcessRecords implements RecordDeclaration {
         if (initiative != null) {
             ids.put(Difference.INITIATIVE, initiative.toString());
         }
-        AuditStream own = initiative == null ? AuditStream.SYSTEM : AuditStream.initiative(initiative);
+        AuditStream own = AuditStream.initiativeOrSystem(initiative);
         Place entry = it.entry();
         return new Difference(
                 step == null ? Difference.PROCESS_INSTANCE : Difference.PROCESS_STEP,

@@ -120,9 +120,7 @@ class ConditionTrail {
     }
 
     private static TrailEntry of(FollowedCondition condition, String event) {
-        AuditStream stream = condition.initiative() == null
-                ? AuditStream.body(condition.body())
-                : AuditStream.initiative(condition.initiative());
+        AuditStream stream = AuditStream.initiativeOrBody(condition.initiative(), condition.body());
         return TrailEntry.of(stream, event)
                 .with("condition", condition.id().toString())
                 .with("round", condition.round().toString())

@@ -32,7 +32,7 @@ class DecisionTrail {
     void due(ReviewDue review) {
         UUID initiative = review.initiative();
         trail.record(TrailEntry.of(
-                        initiative == null ? AuditStream.body(review.body()) : AuditStream.initiative(initiative),
+                        AuditStream.initiativeOrBody(initiative, review.body()),
                         "council.review-due")
                 .with("round", review.round().toString())
                 .with("title", review.title())

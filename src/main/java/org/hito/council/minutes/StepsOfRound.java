@@ -44,7 +44,7 @@ class StepsOfRound {
     List<Step> of(Round round) {
         Item item = round.item();
         AuditStream stream =
-                item.initiative() == null ? AuditStream.body(item.body()) : AuditStream.initiative(item.initiative());
+                AuditStream.initiativeOrBody(item.initiative(), item.body());
         HistoryQuery query = new HistoryQuery(stream, null, "council.", round.openedAt(), null, false);
         return PageOf.all(after -> history.page(query, after, PageLimit.MAX))
                 .flatMap(it -> step(it, round).stream())

@@ -74,7 +74,7 @@ public class AskDirector
     static TrailEntry entry(Item item, String event, MemberQuestion question) {
         UUID initiative = item.initiative();
         return TrailEntry.of(
-                        initiative == null ? AuditStream.body(item.body()) : AuditStream.initiative(initiative), event)
+                        AuditStream.initiativeOrBody(initiative, item.body()), event)
                 .with("item", item.id().toString())
                 .with("title", item.title())
                 .with("question", question.id().toString());

@@ -419,7 +419,7 @@ public class CouncilTrail {
     private static TrailEntry of(Item item, String event) {
         UUID initiative = item.initiative();
         return TrailEntry.of(
-                initiative == null ? AuditStream.body(item.body()) : AuditStream.initiative(initiative), event);
+                AuditStream.initiativeOrBody(initiative, item.body()), event);
     }
 
     private static Map<String, @Nullable Object> seat(RollSeat seat) {

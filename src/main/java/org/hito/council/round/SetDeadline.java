@@ -91,7 +91,7 @@ public class SetDeadline implements InputCommand<RoundContext, SentDeadline, Non
     public ChangeLog changes(RoundContext context) {
         Item item = context.round().item();
         AuditStream stream =
-                item.initiative() == null ? AuditStream.body(item.body()) : AuditStream.initiative(item.initiative());
+                AuditStream.initiativeOrBody(item.initiative(), item.body());
         return ChangeLog.of(stream, "council.deadline-set", "council.deadline-moved")
                 .about(context.round().id());
     }

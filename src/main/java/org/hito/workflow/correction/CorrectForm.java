@@ -135,7 +135,7 @@ public class CorrectForm {
         Instant now = later(before.at());
         entries.correct(before, handed.form(), after, grounds, person, now);
         trail.record(TrailEntry.of(
-                        before.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(before.initiative()),
+                        AuditStream.initiativeOrSystem(before.initiative()),
                         "task.corrected")
                 .with("task", before.task())
                 .with("process", before.process())

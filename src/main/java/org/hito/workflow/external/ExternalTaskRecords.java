@@ -26,7 +26,7 @@ class ExternalTaskRecords implements RecordDeclaration {
 
     static TrailEntry entry(String event, ExternalTaskRow task, ExternalStep step) {
         return TrailEntry.of(
-                        task.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(task.initiative()),
+                        AuditStream.initiativeOrSystem(task.initiative()),
                         event)
                 .with("externalTask", task.id())
                 .with("process", task.process())

@@ -74,7 +74,7 @@ public class CompleteTask {
     }
 
     static TrailEntry entry(TaskRow row, TaskForms.Handed handed, FormSubmission.Accepted accepted, Instant now) {
-        AuditStream stream = row.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(row.initiative());
+        AuditStream stream = AuditStream.initiativeOrSystem(row.initiative());
         TrailEntry entry = TrailEntry.of(stream, "task.submitted")
                 .with("task", row.id())
                 .with("process", row.process())

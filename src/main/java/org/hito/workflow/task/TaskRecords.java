@@ -69,7 +69,7 @@ class TaskRecords implements RecordDeclaration {
     }
 
     static TrailEntry entry(TaskRow task, String event) {
-        AuditStream stream = task.initiative() == null ? AuditStream.SYSTEM : AuditStream.initiative(task.initiative());
+        AuditStream stream = AuditStream.initiativeOrSystem(task.initiative());
         return TrailEntry.of(stream, event)
                 .with("task", task.id())
                 .with("process", task.process())
