@@ -12,7 +12,6 @@ import org.hito.audit.HistoryQuery;
 import org.hito.identity.AdministratorReset;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.identity.Role;
 import org.hito.platform.web.Moments;
 import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
@@ -41,7 +40,7 @@ class AdministratorResets implements AwaitedActs {
     @Override
     public List<AwaitedAct> mine() {
         PersonView reader = people.current();
-        if (!reader.has(Role.ADMINISTRATOR) && !reader.has(Role.AUDITOR)) {
+        if (!reader.oversees()) {
             return List.of();
         }
         HistoryQuery recent = new HistoryQuery(

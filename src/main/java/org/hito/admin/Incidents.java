@@ -75,7 +75,7 @@ public class Incidents {
 
     public List<Incident> all(Locale language) {
         PersonView reader = people.current();
-        if (!reader.has(Role.ADMINISTRATOR) && !reader.has(Role.AUDITOR)) {
+        if (!reader.oversees()) {
             throw new NotAllowed("problem.administrators-only");
         }
         boolean repairs = people.permission(Role.ADMINISTRATOR).isGranted();

@@ -16,7 +16,6 @@ import org.hito.audit.record.EarlierFacts;
 import org.hito.audit.record.SearchCheck;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.identity.Role;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -134,7 +133,7 @@ public class SolvedAlarms implements EarlierFacts {
         PersonView user = people.current();
         return Permission.granted()
                 .unless(
-                        !user.has(Role.ADMINISTRATOR) && !user.has(Role.AUDITOR),
+                        !user.oversees(),
                         () -> new NotAllowed("problem.administrators-only"));
     }
 

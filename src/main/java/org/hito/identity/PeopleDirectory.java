@@ -238,7 +238,7 @@ public class PeopleDirectory {
     /** Only administrators and auditors read about other accounts. */
     void requireReader() {
         PersonView user = users.current();
-        if (!user.has(Role.AUDITOR) && !user.has(Role.ADMINISTRATOR)) {
+        if (!user.oversees()) {
             throw new NotAllowed("problem.administrators-only");
         }
     }

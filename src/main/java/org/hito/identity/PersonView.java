@@ -25,6 +25,11 @@ public record PersonView(
         return roles.contains(role);
     }
 
+    /** Whether the person is an administrator or an auditor. They oversee Hito, and never vote or work on initiatives. */
+    public boolean oversees() {
+        return has(Role.ADMINISTRATOR) || has(Role.AUDITOR);
+    }
+
     /** Denied for a service account. */
     public Permission human() {
         return Permission.granted().unless(service, () -> new NotAllowed("problem.service-account-is-no-person"));

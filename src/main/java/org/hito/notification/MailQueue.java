@@ -11,7 +11,6 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.identity.Role;
 import org.hito.platform.Cursor;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.PageOf;
@@ -148,7 +147,7 @@ public class MailQueue implements MeterBinder {
 
     private void mustRead() {
         PersonView person = people.current();
-        if (!person.has(Role.ADMINISTRATOR) && !person.has(Role.AUDITOR)) {
+        if (!person.oversees()) {
             throw new NotAllowed("problem.administrators-only");
         }
     }

@@ -10,7 +10,6 @@ import java.time.LocalTime;
 import org.hito.audit.Checkpoints;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.identity.Role;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.NotAllowed;
 import org.hito.platform.backup.BackupPlace;
@@ -87,7 +86,7 @@ public class Backups {
     /** For administrators and auditors. */
     public BackupStanding standing() {
         PersonView reader = people.current();
-        if (!reader.has(Role.ADMINISTRATOR) && !reader.has(Role.AUDITOR)) {
+        if (!reader.oversees()) {
             throw new NotAllowed("problem.administrators-only");
         }
         return look();

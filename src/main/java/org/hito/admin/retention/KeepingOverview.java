@@ -48,7 +48,7 @@ public class KeepingOverview {
 
     static void reader(People people) {
         PersonView reader = people.current();
-        if (!reader.has(Role.ADMINISTRATOR) && !reader.has(Role.AUDITOR)) {
+        if (!reader.oversees()) {
             throw new NotAllowed("problem.administrators-only");
         }
     }

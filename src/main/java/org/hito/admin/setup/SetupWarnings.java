@@ -70,7 +70,7 @@ public class SetupWarnings implements AwaitedActs {
     /** For administrators and auditors. */
     public List<SetupWarning> all() {
         PersonView reader = people.current();
-        if (!reader.has(Role.ADMINISTRATOR) && !reader.has(Role.AUDITOR)) {
+        if (!reader.oversees()) {
             throw new NotAllowed("problem.administrators-only");
         }
         return current().stream()

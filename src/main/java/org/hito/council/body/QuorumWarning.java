@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.hito.council.rule.Call;
 import org.hito.council.rule.Reason;
 import org.hito.identity.People;
-import org.hito.identity.Role;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
 import org.hito.workflow.task.TaskAside;
@@ -71,7 +70,7 @@ class QuorumWarning implements TaskAside {
                 .filter(it -> !initiative.directors().contains(it))
                 .toList();
         long voters = people.all(holders).values().stream()
-                .filter(it -> it.enabled() && !it.has(Role.ADMINISTRATOR) && !it.has(Role.AUDITOR))
+                .filter(it -> it.enabled() && !it.oversees())
                 .count();
         int needed = Math.max(1, council.rule().quorumOf(holders.size(), WRITTEN_VOTE));
         return voters < needed

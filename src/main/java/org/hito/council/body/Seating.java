@@ -9,7 +9,6 @@ import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.identity.Role;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
@@ -88,7 +87,7 @@ class Seating implements SubjectLoader<SeatContext> {
         if (person.erased()) {
             throw new StateMoved("problem.person-erased");
         }
-        if (person.has(Role.ADMINISTRATOR) || person.has(Role.AUDITOR)) {
+        if (person.oversees()) {
             throw new StateMoved("problem.never-votes", person.displayName());
         }
         if (person.organisation() != null) {

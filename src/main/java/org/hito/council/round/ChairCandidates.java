@@ -15,7 +15,6 @@ import org.hito.council.item.Item;
 import org.hito.council.rule.Choice;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.identity.Role;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
@@ -47,7 +46,7 @@ public class ChairCandidates {
         Map<Seat, PersonView> eligible = new LinkedHashMap<>();
         for (Seat seat : seats) {
             PersonView holder = holders.get(seat.holder());
-            if (holder != null && holder.enabled() && !holder.has(Role.ADMINISTRATOR) && !holder.has(Role.AUDITOR)) {
+            if (holder != null && holder.enabled() && !holder.oversees()) {
                 eligible.put(seat, holder);
             }
         }

@@ -8,7 +8,6 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.RecordTypes;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.UserScope;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +47,7 @@ public class VisibleEvents {
             return new Page(List.of(), position);
         }
         PersonView reader = people.current();
-        UserScope scope = new UserScope(jdbc, access, reader.has(Role.AUDITOR) || reader.has(Role.ADMINISTRATOR));
+        UserScope scope = new UserScope(jdbc, access, reader.oversees());
         String condition = "position <= " + scope.parameter(head) + " AND " + visible(scope, types)
                 + (initiative == null ? "" : " AND event.initiative = " + scope.parameter(initiative));
         List<Event> events = feed.select(position, limit, condition, scope::applyTo);

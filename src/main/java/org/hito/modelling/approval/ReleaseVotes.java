@@ -12,7 +12,6 @@ import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.identity.Role;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.modelling.release.ModelRelease;
 import org.hito.modelling.release.ModelReleases;
@@ -88,7 +87,7 @@ public class ReleaseVotes {
 
     public boolean readsAllReleases() {
         PersonView person = people.current();
-        return person.has(Role.ADMINISTRATOR) || person.has(Role.AUDITOR);
+        return person.oversees();
     }
 
     private boolean isCouncilMember() {

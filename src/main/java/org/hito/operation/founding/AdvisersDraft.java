@@ -16,7 +16,6 @@ import org.hito.council.body.FirmPost;
 import org.hito.council.body.Seat;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.identity.Role;
 import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.Initiatives;
@@ -149,7 +148,7 @@ public class AdvisersDraft {
         seats.stream().map(Seat::holder).filter(Objects::nonNull).forEach(others::add);
         Map<UUID, String> accounts = new LinkedHashMap<>();
         people.enabled().stream()
-                .filter(it -> !it.has(Role.ADMINISTRATOR) && !it.has(Role.AUDITOR) && !others.contains(it.id()))
+                .filter(it -> !it.oversees() && !others.contains(it.id()))
                 .forEach((PersonView it) -> accounts.put(it.id(), it.displayName()));
         return accounts;
     }

@@ -82,7 +82,7 @@ public class EraseContact implements ButtonCommand<EraseContact.Request, Contact
     /** Administrators and auditors return to the retention page instead of the register. */
     public String pageAfter(Contact contact) {
         PersonView reader = people.current();
-        return reader.has(Role.ADMINISTRATOR) || reader.has(Role.AUDITOR)
+        return reader.oversees()
                 ? "/retention"
                 : "/actors/" + contact.organisation();
     }

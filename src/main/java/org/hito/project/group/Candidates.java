@@ -8,7 +8,6 @@ import java.util.UUID;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.identity.Role;
 import org.springframework.stereotype.Component;
 
 /** Who can belong to a working group: everybody who may sign in, administrators and auditors apart. */
@@ -25,7 +24,7 @@ class Candidates {
     List<FormOption> options(Collection<UUID> members) {
         Map<UUID, PersonView> offered = new LinkedHashMap<>();
         people.enabled().stream()
-                .filter(it -> !it.has(Role.ADMINISTRATOR) && !it.has(Role.AUDITOR))
+                .filter(it -> !it.oversees())
                 .forEach(it -> offered.put(it.id(), it));
         people.all(members).values().forEach(it -> offered.putIfAbsent(it.id(), it));
         return offered.values().stream()

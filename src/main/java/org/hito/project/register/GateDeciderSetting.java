@@ -3,7 +3,6 @@ package org.hito.project.register;
 import java.util.List;
 import java.util.stream.Stream;
 import org.hito.identity.People;
-import org.hito.identity.Role;
 import org.hito.identity.community.CommunitySetting;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
@@ -41,7 +40,7 @@ class GateDeciderSetting implements CommunitySetting {
         return Stream.concat(
                         Stream.of(new SettingChoice(NOBODY, null)),
                         people.enabled().stream()
-                                .filter(it -> !it.has(Role.ADMINISTRATOR) && !it.has(Role.AUDITOR))
+                                .filter(it -> !it.oversees())
                                 .map(it -> new SettingChoice(it.username(), it.displayName())))
                 .toList();
     }

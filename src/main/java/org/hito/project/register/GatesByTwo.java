@@ -3,7 +3,6 @@ package org.hito.project.register;
 import java.util.Optional;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.identity.Role;
 import org.hito.identity.community.CommunitySettings;
 import org.springframework.stereotype.Component;
 
@@ -72,7 +71,7 @@ public class GatesByTwo {
         if (!person.enabled()) {
             return Optional.of(Trouble.DISABLED);
         }
-        return person.has(Role.ADMINISTRATOR) || person.has(Role.AUDITOR)
+        return person.oversees()
                 ? Optional.of(Trouble.ROLE)
                 : Optional.empty();
     }

@@ -10,7 +10,6 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.hito.identity.People;
 import org.hito.identity.Role;
-import org.hito.platform.NotAllowed;
 import org.hito.platform.NotFound;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
@@ -58,10 +57,7 @@ public class Neighbours {
 
     /** Only administrators add, read again and remove communities. The commands check this. */
     Permission permission() {
-        return Permission.granted()
-                .unless(
-                        !people.current().has(Role.ADMINISTRATOR),
-                        () -> new NotAllowed("problem.role-needed.ADMINISTRATOR"));
+        return people.permission(Role.ADMINISTRATOR);
     }
 
     /** Names another community and reads it at once. */

@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.hito.form.FormOption;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.identity.Role;
 import org.hito.workflow.region.AssignmentCheck;
 import org.hito.workflow.region.ModelFault;
 import org.hito.workflow.region.TaskAssignment;
@@ -77,6 +76,6 @@ public class Assignees {
 
     /** Administrators see no content, and auditors do not work on what they audit. */
     private Stream<PersonView> eligible() {
-        return people.enabled().stream().filter(it -> !it.has(Role.ADMINISTRATOR) && !it.has(Role.AUDITOR));
+        return people.enabled().stream().filter(it -> !it.oversees());
     }
 }

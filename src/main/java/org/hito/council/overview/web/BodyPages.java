@@ -23,7 +23,6 @@ import org.hito.council.rule.ThresholdBase;
 import org.hito.council.rule.WaivedBy;
 import org.hito.identity.People;
 import org.hito.identity.PersonView;
-import org.hito.identity.Role;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
@@ -109,7 +108,7 @@ class BodyPages {
     /** Who may sit in a body, to be chosen by name. */
     private List<PersonView> able() {
         return people.enabled().stream()
-                .filter(it -> !it.has(Role.ADMINISTRATOR) && !it.has(Role.AUDITOR))
+                .filter(it -> !it.oversees())
                 .toList();
     }
 
