@@ -116,7 +116,7 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
     }
 
     /** Everybody who is there and may vote has voted. */
-    private static boolean complete(Round round) {
+    static boolean complete(Round round) {
         return round.roll().stream().filter(RollSeat::votesInRoom).allMatch(RollSeat::voted);
     }
 

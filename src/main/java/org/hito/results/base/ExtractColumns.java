@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.hito.platform.BadInput;
 import org.hito.spreadsheet.mapping.Answers;
 import org.hito.spreadsheet.mapping.Message;
 import org.hito.spreadsheet.mapping.Question;
@@ -60,11 +59,7 @@ final class ExtractColumns {
         return all.stream()
                 .filter(it -> it.letter().equals(letter))
                 .findFirst()
-                .orElseThrow(() -> new BadInput(
-                        "problem.import-answer",
-                        key,
-                        letter,
-                        all.stream().map(SourceColumn::letter).collect(Collectors.joining(", "))));
+                .orElseThrow(() -> Answers.invalid(key, letter, all.stream().map(SourceColumn::letter)));
     }
 
     private static Question question(ExtractColumn field, List<SourceColumn> rivals, @Nullable String answer) {

@@ -92,7 +92,8 @@ public record Answers(Map<String, String> values) {
         return value.isEmpty() ? null : Integer.valueOf(value);
     }
 
-    static BadInput invalid(String key, String value, Stream<String> allowed) {
+    /** The error for an answer that is not one of the allowed ones. */
+    public static BadInput invalid(String key, String value, Stream<String> allowed) {
         return new BadInput("problem.import-answer", key, value, allowed.collect(Collectors.joining(", ")));
     }
 }

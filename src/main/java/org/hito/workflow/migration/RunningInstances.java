@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.Rows;
-import org.hito.workflow.engine.ShippedModels;
+import org.hito.workflow.region.TaskAssignment;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
@@ -23,10 +23,7 @@ public class RunningInstances {
             """;
 
     /** Any other process that nobody calls is a request. Requests finish on their own release, with all that they call. */
-    private static final String[] SHIPPED = ShippedModels.files().keySet().stream()
-            .filter(it -> it.endsWith(".bpmn"))
-            .map(it -> it.substring(it.lastIndexOf('/') + 1, it.lastIndexOf('.')))
-            .toArray(String[]::new);
+    private static final String[] SHIPPED = TaskAssignment.STANDARD.toArray(String[]::new);
 
     public record Usage(String process, String definition, String deployment, List<UUID> initiatives) {}
 

@@ -8,6 +8,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.camunda.bpm.model.bpmn.impl.BpmnModelConstants;
 import org.camunda.bpm.model.bpmn.instance.UserTask;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +66,10 @@ public record TaskAssignment(String form, List<String> groups, String person, St
             "page-approval",
             RequestModel.VOTE);
 
+    /** The keys of all standard processes. */
+    public static final Set<String> STANDARD =
+            Stream.concat(EXTENSIBLE.stream(), FIXED.stream()).collect(Collectors.toUnmodifiableSet());
+
     private static final Pattern DAYS = Pattern.compile("P(\\d{1,3})D");
 
     public static TaskAssignment of(UserTask task) {
@@ -97,7 +103,7 @@ public record TaskAssignment(String form, List<String> groups, String person, St
 
     /** Whether the process is the chamber's own: a request, or a process that another one calls. */
     public static boolean isOwn(String process) {
-        return !FIXED.contains(process) && !EXTENSIBLE.contains(process);
+        return !STANDARD.contains(process);
     }
 
     /** The roles that somebody can hold in an {@linkplain #isExtensible extensible} process. */

@@ -114,8 +114,8 @@ class RequestCheckTest {
     void no_standard_process_counts_as_the_chambers_own() {
         assertThat(ShippedModels.files().keySet())
                 .filteredOn(it -> it.endsWith(".bpmn"))
-                .isNotEmpty()
-                .noneMatch(it -> TaskAssignment.isOwn(ModelFiles.id(it)));
+                .map(ModelFiles::id)
+                .containsExactlyInAnyOrderElementsOf(TaskAssignment.STANDARD);
     }
 
     private List<String> errors() {

@@ -24,6 +24,7 @@ import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.ExpensiveExport;
 import org.hito.platform.web.Moments;
+import org.hito.platform.web.XlsxSheet;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.http.ContentDisposition;
@@ -39,8 +40,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 class ReportDownload {
 
-    private static final MediaType XLSX =
-            MediaType.parseMediaType("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet");
+    private static final MediaType XLSX = MediaType.parseMediaType(XlsxSheet.CONTENT_TYPE);
 
     private final GatherReport gather;
     private final GoalReport goalReport;
@@ -79,7 +79,7 @@ class ReportDownload {
             description = "The report in the requested format",
             content = {
                 @Content(mediaType = "application/pdf"),
-                @Content(mediaType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet")
+                @Content(mediaType = XlsxSheet.CONTENT_TYPE)
             })
     ResponseEntity<byte[]> report(
             @RequestParam(defaultValue = "pdf") String format,
