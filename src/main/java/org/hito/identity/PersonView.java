@@ -25,7 +25,7 @@ public record PersonView(
         return roles.contains(role);
     }
 
-    /** Whether the person is an administrator or an auditor. They oversee Hito, and never vote or work on initiatives. */
+    /** Whether the person is an administrator or an auditor. They oversee Hito, and never vote. */
     public boolean oversees() {
         return has(Role.ADMINISTRATOR) || has(Role.AUDITOR);
     }

@@ -38,7 +38,7 @@ import org.springframework.transaction.annotation.Transactional;
 public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
 
     private final MinutesTable table;
-    private final ApprovalAtSession session;
+    private final MinutesOnAgenda session;
     private final Bodies bodies;
     private final MinutesTrail trail;
     private final ApplicationEventPublisher events;
@@ -49,7 +49,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
 
     ApproveMinutes(
             MinutesTable table,
-            ApprovalAtSession session,
+            MinutesOnAgenda session,
             Bodies bodies,
             MinutesTrail trail,
             ApplicationEventPublisher events,

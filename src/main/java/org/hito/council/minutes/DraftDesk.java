@@ -29,7 +29,7 @@ public class DraftDesk {
     private final AgreeTasks agree;
     private final CanonicalText canonical;
     private final RewordMinutes reword;
-    private final ApprovalAtSession session;
+    private final MinutesOnAgenda session;
     private final CommunityCalendar calendar;
     private final Moments moments;
 
@@ -42,7 +42,7 @@ public class DraftDesk {
             AgreeTasks agree,
             CanonicalText canonical,
             RewordMinutes reword,
-            ApprovalAtSession session,
+            MinutesOnAgenda session,
             CommunityCalendar calendar,
             Moments moments) {
         this.access = access;

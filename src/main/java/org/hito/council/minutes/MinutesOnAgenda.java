@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 
 /** Minutes on an agenda belong to the body: nobody else approves them, and what it votes on stays as it reads it. */
 @Component
-class MinutesOnAgenda implements ApprovalAtSession {
+class MinutesOnAgenda {
 
     private final MinutesPoints points;
     private final Moments moments;
@@ -18,19 +18,19 @@ class MinutesOnAgenda implements ApprovalAtSession {
         this.moments = moments;
     }
 
-    @Override
-    public boolean isAhead(Minutes minutes) {
+    /** Whether the minutes are on the agenda of a session that has not reached them. */
+    boolean isAhead(Minutes minutes) {
         return ahead(minutes).isPresent();
     }
 
-    @Override
-    public Permission alone(Minutes minutes) {
+    /** Whether the person who chaired may approve the minutes alone. */
+    Permission alone(Minutes minutes) {
         return Permission.granted()
                 .unless(ahead(minutes), it -> new StateMoved("problem.minutes-on-agenda", moments.day(it.planned())));
     }
 
-    @Override
-    public Permission wording(Minutes minutes) {
+    /** Whether the text may be changed. It may not while the body votes on it. */
+    Permission wording(Minutes minutes) {
         return Permission.granted()
                 .unless(
                         ahead(minutes).filter(MinutesPoints.Ahead::voting),

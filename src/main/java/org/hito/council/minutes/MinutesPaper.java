@@ -31,7 +31,7 @@ public class MinutesPaper {
     private final MinutesTable table;
     private final SignedPapers signed;
     private final MinutesProofs proofs;
-    private final ApprovalAtSession session;
+    private final MinutesOnAgenda session;
     private final PdfPrinter printer;
     private final People people;
     private final MessageSource texts;
@@ -43,7 +43,7 @@ public class MinutesPaper {
             MinutesTable table,
             SignedPapers signed,
             MinutesProofs proofs,
-            ApprovalAtSession session,
+            MinutesOnAgenda session,
             PdfPrinter printer,
             People people,
             MessageSource texts,

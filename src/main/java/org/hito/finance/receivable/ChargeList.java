@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.command.SubjectLoader;
 import org.hito.command.Target;
-import org.hito.finance.receivable.ServiceIncome.Earned;
 import org.hito.initiative.TeamAccess;
 import org.hito.platform.NotFound;
 import org.hito.platform.PageLimit;
@@ -22,7 +21,7 @@ import org.springframework.stereotype.Component;
 
 /** What firms owe and paid for services. Only the team and auditors read single charges; councils and advisers see totals. */
 @Component
-public class ChargeList implements ServiceIncome, SubjectLoader<Charge> {
+public class ChargeList implements SubjectLoader<Charge> {
 
     /** All that is still to be paid. */
     public static final Set<ChargeStatus> OPEN = Set.of(ChargeStatus.OVERDUE, ChargeStatus.DUE);
@@ -118,7 +117,6 @@ public class ChargeList implements ServiceIncome, SubjectLoader<Charge> {
     }
 
     /** The totals of an initiative that the caller has already checked access to. */
-    @Override
     public List<Earned> of(UUID initiative) {
         return table.sums(new ChargeTable.Filter(initiative, false, null, Set.of()));
     }

@@ -2,7 +2,6 @@ package org.hito.finance.receivable;
 
 import java.util.List;
 import java.util.UUID;
-import org.hito.finance.receivable.ServiceIncome.Earned;
 import org.hito.initiative.InitiativeEndedInOrder;
 import org.hito.initiative.OpenAtEnd;
 import org.hito.initiative.Settled;

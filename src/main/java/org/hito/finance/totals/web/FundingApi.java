@@ -9,7 +9,8 @@ import java.util.stream.Collectors;
 import org.hito.finance.contribution.ResourcePlan;
 import org.hito.finance.contribution.web.ContributionJson;
 import org.hito.finance.contribution.web.ContributionViews;
-import org.hito.finance.receivable.ServiceIncome;
+import org.hito.finance.receivable.ChargeList;
+import org.hito.finance.receivable.Earned;
 import org.hito.finance.totals.BudgetLineTotal;
 import org.hito.finance.totals.Coverage;
 import org.hito.finance.totals.CurrencyTotals;
@@ -31,14 +32,14 @@ class FundingApi {
     private final FundingOfInitiative funding;
     private final InitiativeAccess access;
     private final ContributionViews views;
-    private final ServiceIncome services;
+    private final ChargeList services;
     private final FundingPeriods periods;
 
     FundingApi(
             FundingOfInitiative funding,
             InitiativeAccess access,
             ContributionViews views,
-            ServiceIncome services,
+            ChargeList services,
             FundingPeriods periods) {
         this.funding = funding;
         this.access = access;
@@ -60,7 +61,7 @@ class FundingApi {
             List<Funding.BySource> sources,
             List<ContributionJson> contributions,
             List<ContributionJson> late,
-            List<ServiceIncome.Earned> services,
+            List<Earned> services,
             Map<String, BigDecimal> overdue) {}
 
     @GetMapping("/api/initiatives/{id}/funding")

@@ -1,0 +1,25 @@
+package org.hito.finance.receivable;
+
+import java.math.BigDecimal;
+import org.hito.organisation.register.Plain;
+
+/**
+ * An initiative's income from paid services, in one currency. It counts in no total of contributions.
+ *
+ * @param charged all that firms were to pay, without what was written off
+ * @param paid what came of it
+ * @param overdue what did not come by its day
+ */
+public record Earned(String currency, BigDecimal charged, BigDecimal paid, BigDecimal overdue) {
+
+    public Earned {
+        charged = Plain.number(charged);
+        paid = Plain.number(paid);
+        overdue = Plain.number(overdue);
+    }
+
+    /** What is still to be paid, overdue or not. */
+    public BigDecimal due() {
+        return Plain.number(charged.subtract(paid));
+    }
+}
