@@ -2,9 +2,11 @@ package org.hito;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.modulith.ApplicationModule;
 import org.springframework.modulith.NamedInterface;
@@ -16,6 +18,7 @@ final class DeclaredDependencies {
     private static final String ROOT = "org.hito.";
 
     private final Map<List<String>, Boolean> verdicts = new HashMap<>();
+    private final Map<String, List<String>> chains = new HashMap<>();
 
     boolean allow(Dependency dependency) {
         String from = dependency.getOriginClass().getPackageName();
@@ -40,6 +43,21 @@ final class DeclaredDependencies {
         }
         return interfaceNames(toPackage).stream()
                 .anyMatch(name -> allowed.contains(to + "::" + name) || allowed.contains(to + "::*"));
+    }
+
+    /** The longest chain of declared dependencies that starts with this module. */
+    List<String> longestChain(String module) {
+        List<String> known = chains.get(module);
+        if (known != null) {
+            return known;
+        }
+        List<String> below = Arrays.stream(declaration(module).allowedDependencies())
+                .map(it -> longestChain(it.split(" ::")[0]))
+                .max(Comparator.comparingInt(List::size))
+                .orElse(List.of());
+        List<String> chain = Stream.concat(Stream.of(module), below.stream()).toList();
+        chains.put(module, chain);
+        return chain;
     }
 
     private static String module(String packageName) {

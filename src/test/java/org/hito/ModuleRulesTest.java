@@ -15,7 +15,9 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.modulith.ApplicationModule;
 import org.springframework.modulith.core.ApplicationModules;
+import org.springframework.util.ClassUtils;
 
 /** Which modules a module may use, and where Camunda types may appear. */
 @TestInstance(Lifecycle.PER_CLASS)
@@ -62,6 +64,24 @@ class ModuleRulesTest {
     @Test
     void modulesAreFreeOfCycles() {
         slices().matching("org.hito.(*)..").should().beFreeOfCycles().check(classes);
+    }
+
+    /** Counts declared dependencies, so that those which exist only for SQL are included. */
+    @Test
+    void theLongestChainHasAtMostTwelveModules() {
+        DeclaredDependencies declared = new DeclaredDependencies();
+
+        assertThat(classes.stream()
+                        .filter(it -> it.isAnnotatedWith(ApplicationModule.class))
+                        .map(it -> declared.longestChain(ClassUtils.getShortName(it.getPackageName()))))
+                .isNotEmpty()
+                .allSatisfy(chain -> assertThat(chain).hasSizeLessThanOrEqualTo(12));
+    }
+
+    @Test
+    void aChainLeadsFromAModuleToThePlatform() {
+        assertThat(new DeclaredDependencies().longestChain("document"))
+                .containsExactly("document", "audit", "platform");
     }
 
     @Test

@@ -4,6 +4,7 @@
  */
 @ApplicationModule(
         allowedDependencies = {
+            "annulment :: batch",
             "assessment",
             "audit",
             "audit :: *",
@@ -17,6 +18,10 @@
             "initiative",
             "modelling",
             "platform",
+            "spreadsheet :: mapping",
+            "spreadsheet :: table",
+            "spreadsheet :: upload",
+            "spreadsheet :: value",
             "workflow",
             "workflow :: *"
         })

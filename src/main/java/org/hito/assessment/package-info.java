@@ -4,10 +4,10 @@
             "audit",
             "audit :: *",
             "command",
-            "dashboard",
             "document",
             "identity",
             "initiative",
+            "initiative :: document",
             "integration :: *",
             "platform",
             "workflow :: *"

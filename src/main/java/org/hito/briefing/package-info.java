@@ -8,7 +8,7 @@
             "document",
             "form",
             "initiative",
-            "notification",
+            "initiative :: document",
             "operation :: *",
             "organisation :: *",
             "platform",

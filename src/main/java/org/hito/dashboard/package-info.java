@@ -1,6 +1,5 @@
 /**
- * Pages that combine several modules: the start page, overviews, history, search, calendar and reports. It owns no
- * tables.
+ * Pages that combine several modules: the start page, overviews, search, calendar and reports. It owns no tables.
  */
 @ApplicationModule(
         allowedDependencies = {
@@ -17,9 +16,12 @@
             "firms :: *",
             "form",
             "form :: *",
+            "history",
+            "history :: web",
             "identity",
             "identity :: *",
             "initiative",
+            "initiative :: document",
             "operation",
             "operation :: *",
             "organisation",
@@ -40,3 +42,4 @@ import org.hito.platform.web.ApiSubject;
 import org.hito.platform.web.ApiTag;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.modulith.ApplicationModule;
+

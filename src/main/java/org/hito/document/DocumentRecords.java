@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import org.hito.annulment.Annulments;
 import org.hito.audit.AuditStream;
 import org.hito.audit.Comparison;
 import org.hito.audit.Comparison.Match;
@@ -17,12 +16,9 @@ import org.hito.audit.Comparison.Rows;
 import org.hito.audit.Comparison.Share;
 import org.hito.audit.record.FilesOnPages;
 import org.hito.audit.record.PageFiles;
-import org.hito.audit.record.PublishedEvents;
-import org.hito.audit.record.ReadRule;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.Searchable;
-import org.hito.audit.record.TrailedRows;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -47,6 +43,9 @@ class DocumentRecords implements RecordDeclaration {
             WHERE hash <> sha256
             """;
 
+    private static final String NOT_WITHDRAWN =
+            "(SELECT true FROM hito_past.withdrawn_documents gone WHERE gone.id = it.id) IS NULL";
+
     private static final String IN_ENTRY =
             """
             SELECT e.leaf || coalesce(v.data, '') FROM audit_entry e LEFT JOIN audit_value v USING (stream, seq)
@@ -66,49 +65,27 @@ class DocumentRecords implements RecordDeclaration {
 
     private final JdbcClient jdbc;
     private final FilesOnPages pages;
-    private final TrailedRows trailed;
 
-    DocumentRecords(JdbcClient jdbc, FilesOnPages pages, TrailedRows trailed) {
+    DocumentRecords(JdbcClient jdbc, FilesOnPages pages) {
         this.jdbc = jdbc;
         this.pages = pages;
-        this.trailed = trailed;
     }
 
     @Override
     public List<RecordType<?>> recordTypes() {
-        return List.of(
-                RecordType.of("file", "document")
-                        .readableBy(READERS)
-                        .searchable(Searchable.of("file", "document it", "it.name", "/documents/{it.id}/details")
-                                .dated("it.uploaded_at AT TIME ZONE :zone")
-                                .onlyIf(Annulments.notAnnulled(DocumentWithdrawal.TYPE, "it.id")))
-                        .events("document.uploaded")
-                        .address("/documents/{id}")
-                        .titledBy("name")
-                        .files(PageFiles.onPage(
-                                "/initiatives/{id}/history/{number}", IN_ENTRY + "'initiative:' || :id"))
-                        .files(PageFiles.onPage("/audit/streams/{stream}/{number}", IN_ENTRY + ":stream")
-                                .ofInitiative(INITIATIVE_OF_STREAM))
-                        .files(PageFiles.places(UPLOADS))
-                        .comparedBy(this::comparisons),
-                withdrawals());
-    }
-
-    /** The reason for a withdrawal may describe the file, so only the team reads it. */
-    private RecordType<?> withdrawals() {
-        String event = DocumentWithdrawal.WITHDRAWN;
-        return RecordType.withoutTable("file-withdrawal")
-                .readableBy(ReadRule.TEAM)
-                .events(event)
-                .with(PublishedEvents.of(DOCUMENT, "/documents/{document}", DOCUMENT)
-                        .on("withdrawn", event))
-                .comparedBy(() -> List.of(Annulments.comparison(
-                        trailed,
-                        DocumentWithdrawal.TYPE,
-                        event,
-                        "/documents/{id}/details",
-                        DOCUMENT,
-                        "SELECT id, id AS page FROM document")));
+        return List.of(RecordType.of("file", "document")
+                .readableBy(READERS)
+                .searchable(Searchable.of("file", "document it", "it.name", "/documents/{it.id}/details")
+                        .dated("it.uploaded_at AT TIME ZONE :zone")
+                        .onlyIf(NOT_WITHDRAWN))
+                .events("document.uploaded")
+                .address("/documents/{id}")
+                .titledBy("name")
+                .files(PageFiles.onPage("/initiatives/{id}/history/{number}", IN_ENTRY + "'initiative:' || :id"))
+                .files(PageFiles.onPage("/audit/streams/{stream}/{number}", IN_ENTRY + ":stream")
+                        .ofInitiative(INITIATIVE_OF_STREAM))
+                .files(PageFiles.places(UPLOADS))
+                .comparedBy(this::comparisons));
     }
 
     private List<Comparison> comparisons() {

@@ -88,7 +88,7 @@ public class Documents {
     }
 
     /** The name under which the file was uploaded, for those who may open it. */
-    String uploadedName(DocumentView document) {
+    public String uploadedName(DocumentView document) {
         return document.withdrawn()
                 ? jdbc.sql("SELECT name FROM document WHERE id = ?")
                         .param(document.id())

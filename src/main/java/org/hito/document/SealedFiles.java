@@ -64,13 +64,13 @@ public class SealedFiles {
     }
 
     /** The SHA-256 (hex) in the audit log; empty if the log has no upload of this document, so that no content matches. */
-    String recordedHash(DocumentView document) {
+    public String recordedHash(DocumentView document) {
         String id = document.id().toString();
         return sealed(document.initiative(), Set.of(id)).getOrDefault(id, "");
     }
 
     /** Whoever comes upon a changed file finds it for everybody: pages and alarms need not wait for the next comparison. */
-    void tellChanged(DocumentView document) {
+    public void tellChanged(DocumentView document) {
         AfterRequest.then(() -> records.named(
                 Set.of(), Set.of(PageFiles.KIND), Set.of(document.id().toString())));
     }

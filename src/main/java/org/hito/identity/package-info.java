@@ -1,8 +1,7 @@
 /**
  * User accounts, roles, sign-in and API tokens. It also holds the settings of the community and erases personal data.
  */
-@ApplicationModule(
-        allowedDependencies = {"annulment :: batch", "audit", "audit :: *", "command", "platform", "spreadsheet :: *"})
+@ApplicationModule(allowedDependencies = {"audit", "audit :: *", "command", "platform"})
 @Tables(
         owned = {
             "access_token",

@@ -8,6 +8,7 @@
             "audit",
             "audit :: *",
             "command",
+            "document",
             "form",
             "form :: *",
             "identity",

@@ -4,7 +4,6 @@
             "audit",
             "audit :: *",
             "command",
-            "dashboard",
             "form",
             "identity",
             "identity :: *",

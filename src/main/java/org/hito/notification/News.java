@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param calendar what calendars take in with it, or null
  * @param agenda set for an invitation to a session
  */
-record News(
+public record News(
         Set<UUID> readers,
         String words,
         Map<String, String> facts,
@@ -32,11 +32,11 @@ record News(
         this(readers, words, facts, path, calendar, null);
     }
 
-    static News of(Set<UUID> readers, String words, String path) {
+    public static News of(Set<UUID> readers, String words, String path) {
         return new News(readers, words, Map.of(), path, null);
     }
 
-    News with(String fact, @Nullable String value) {
+    public News with(String fact, @Nullable String value) {
         if (value == null) {
             return this;
         }

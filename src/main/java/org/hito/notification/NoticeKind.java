@@ -9,7 +9,7 @@ import java.util.UUID;
  * its event with a plain {@code @EventListener} and puts it into the {@link Outbox}, and its texts: what {@link News} names, and
  * {@code NoticeKind.<name>}.
  */
-interface NoticeKind {
+public interface NoticeKind {
 
     /** A constant, as choices and the API name it. */
     String name();

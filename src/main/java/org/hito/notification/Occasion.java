@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public record Occasion(
         UUID id, String kind, String subject, Map<String, String> facts, @Nullable UUID actor, Instant at) {
 
-    String fact(String name) {
+    public String fact(String name) {
         String fact = facts.get(name);
         if (fact == null) {
             throw new IllegalStateException("An occasion of kind " + kind + " has no " + name);

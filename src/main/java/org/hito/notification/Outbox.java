@@ -22,7 +22,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * nowhere, and before the application is ready (the demonstration plays years of history then), it takes nothing.
  */
 @Component
-class Outbox {
+public class Outbox {
 
     private final OutboxTable table;
     private final CurrentActor currentActor;
@@ -43,7 +43,7 @@ class Outbox {
         ready = true;
     }
 
-    void put(NoticeKind kind, String subject, Map<String, String> facts) {
+    public void put(NoticeKind kind, String subject, Map<String, String> facts) {
         put(kind, subject, facts, null);
     }
 

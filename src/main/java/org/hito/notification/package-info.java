@@ -4,8 +4,6 @@
  */
 @ApplicationModule(
         allowedDependencies = {
-            "assurance",
-            "assurance :: *",
             "audit",
             "audit :: *",
             "command",

@@ -19,6 +19,7 @@
             "identity",
             "identity :: *",
             "initiative",
+            "initiative :: document",
             "organisation",
             "organisation :: *",
             "platform",

@@ -18,6 +18,7 @@
             "identity",
             "identity :: *",
             "initiative",
+            "initiative :: document",
             "organisation",
             "organisation :: *",
             "platform",

@@ -7,7 +7,7 @@ import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundsOfInitiative;
 import org.hito.document.DocumentView;
-import org.hito.document.ReadGrant;
+import org.hito.initiative.document.ReadGrant;
 import org.springframework.stereotype.Component;
 
 /** The votes of the council on a request, and who may read what it was shown. */

@@ -9,6 +9,7 @@
             "form",
             "identity",
             "initiative",
+            "initiative :: document",
             "platform",
             "workflow :: *"
         })

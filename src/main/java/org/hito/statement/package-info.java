@@ -6,7 +6,6 @@
             "audit",
             "audit :: *",
             "command",
-            "dashboard",
             "document",
             "finance :: *",
             "firms :: *",

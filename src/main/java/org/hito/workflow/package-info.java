@@ -15,6 +15,7 @@
             "identity",
             "identity :: *",
             "initiative",
+            "initiative :: document",
             "platform",
             "spreadsheet :: *"
         })

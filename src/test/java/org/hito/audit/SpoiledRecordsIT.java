@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hito.audit.SpoiledRecords.Compared;
 import org.hito.audit.record.SummaryCheck;
-import org.hito.dashboard.DifferenceWords;
+import org.hito.history.DifferenceWords;
 import org.hito.platform.past.Past;
 import org.hito.testing.Answer;
 import org.hito.testing.As;

@@ -17,7 +17,7 @@ import org.hito.assessment.questionnaire.Questionnaires;
 import org.hito.document.DocumentView;
 import org.hito.document.Documents;
 import org.hito.document.FileDownload;
-import org.hito.document.ReadDocument;
+import org.hito.initiative.document.ReadDocument;
 import org.hito.integration.table.CitedRow;
 import org.hito.integration.table.TableCatalogue;
 import org.hito.integration.table.TableDescription;

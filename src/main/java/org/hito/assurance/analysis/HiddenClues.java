@@ -6,7 +6,7 @@ import org.hito.audit.Difference;
 import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.hito.audit.record.SearchCheck;
-import org.hito.dashboard.ListsBesideTrail;
+import org.hito.history.ListsBesideTrail;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

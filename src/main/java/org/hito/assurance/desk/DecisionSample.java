@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.council.decision.Decision;
 import org.hito.council.decision.DecisionRegister;
-import org.hito.dashboard.TrailDesk;
+import org.hito.history.TrailDesk;
 import org.hito.platform.BadInput;
 import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.hito.audit.HistorySearch.Word;
 import org.hito.council.body.Bodies;
 import org.hito.council.body.Body;
-import org.hito.dashboard.FormWords;
+import org.hito.history.FormWords;
 import org.hito.identity.People;
 import org.hito.identity.PeopleDirectory;
 import org.hito.initiative.InitiativeList;

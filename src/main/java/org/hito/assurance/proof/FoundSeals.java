@@ -14,7 +14,7 @@ import java.util.UUID;
 import org.hito.audit.AuditStream;
 import org.hito.audit.HistoryEntry;
 import org.hito.creation.dossier.Submission;
-import org.hito.dashboard.TrailNames;
+import org.hito.history.TrailNames;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 

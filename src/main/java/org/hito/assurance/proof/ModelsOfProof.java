@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.hito.audit.AuditStream;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.hito.creation.dossier.Submission;
-import org.hito.dashboard.ValueWords;
+import org.hito.history.ValueWords;
 import org.hito.workflow.engine.DeployedSources;
 import org.hito.workflow.engine.ModelsUsed;
 import org.jspecify.annotations.Nullable;

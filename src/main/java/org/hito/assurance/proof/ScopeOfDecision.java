@@ -20,7 +20,7 @@ import org.hito.council.round.RoundAccess;
 import org.hito.council.round.RoundList;
 import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
-import org.hito.dashboard.InitiativeHistory;
+import org.hito.history.InitiativeHistory;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.InitiativeAccess.Sight;
 import org.hito.initiative.Initiatives;

@@ -18,7 +18,7 @@ import org.hito.council.round.RoundList;
 import org.hito.council.round.RoundStanding;
 import org.hito.council.round.RoundStandings;
 import org.hito.creation.dossier.FrozenDossiers;
-import org.hito.dashboard.InitiativeHistory;
+import org.hito.history.InitiativeHistory;
 import org.hito.initiative.Initiative;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.platform.PageLimit;

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.hito.assurance.proof.Proofs.Proof;
-import org.hito.dashboard.ReadingTrail;
+import org.hito.audit.ReadingTrail;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 

@@ -3,10 +3,10 @@ package org.hito.briefing.pack;
 import java.util.Locale;
 import java.util.Map;
 import org.hito.council.session.Session;
-import org.hito.notification.NotificationSettings;
 import org.hito.platform.CommunityProfile;
 import org.hito.platform.PdfPrinter;
 import org.hito.platform.PdfSheet;
+import org.hito.platform.web.PublicUrl;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
@@ -21,12 +21,11 @@ class PackPrinter {
     private final String publicUrl;
     private final ApplicationContext beans;
 
-    PackPrinter(
-            PdfPrinter printer, CommunityProfile community, NotificationSettings settings, ApplicationContext beans) {
+    PackPrinter(PdfPrinter printer, CommunityProfile community, PublicUrl publicUrl, ApplicationContext beans) {
         this.beans = beans;
         this.printer = printer;
         this.community = community;
-        this.publicUrl = settings.publicUrl();
+        this.publicUrl = publicUrl.of("");
     }
 
     /** Dated by the invitation, so that the printer's cache serves all members who get the same page. */

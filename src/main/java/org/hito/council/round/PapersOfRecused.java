@@ -1,8 +1,8 @@
 package org.hito.council.round;
 
-import org.hito.document.DocumentReadRule;
 import org.hito.document.DocumentView;
 import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.initiative.document.DocumentReadRule;
 import org.hito.platform.NotAllowed;
 import org.springframework.stereotype.Component;
 

@@ -3,10 +3,10 @@ package org.hito.creation.dossier;
 import java.util.Set;
 import java.util.UUID;
 import org.hito.council.condition.ConditionEvidence;
-import org.hito.document.DocumentReadRule;
 import org.hito.document.DocumentView;
 import org.hito.document.SubmittedFiles;
 import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.initiative.document.DocumentReadRule;
 import org.hito.platform.NotFound;
 import org.springframework.stereotype.Component;
 

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.document.ReadDocument;
 import org.hito.identity.People;
 import org.hito.identity.Role;
 import org.hito.initiative.Team;
+import org.hito.initiative.document.ReadDocument;
 import org.springframework.stereotype.Component;
 
 /** Applies the read rule of files to search results. Outside the team it depends on the single file, and SQL cannot express it. */

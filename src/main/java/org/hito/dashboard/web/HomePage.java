@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.UUID;
 import org.hito.dashboard.Achievements;
 import org.hito.dashboard.StartPage;
+import org.hito.history.web.AuditPages;
+import org.hito.history.web.HistoryLine;
 import org.hito.identity.ForgottenPassword;
 import org.hito.identity.Role;
 import org.hito.identity.community.FirstSteps;

@@ -1,6 +1,3 @@
 /** Pages and REST endpoints that show what has been done and where it stands. None of them changes anything. */
-@NamedInterface("web")
 @org.jspecify.annotations.NullMarked
 package org.hito.dashboard.web;
-
-import org.springframework.modulith.NamedInterface;

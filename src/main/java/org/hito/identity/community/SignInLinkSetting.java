@@ -1,7 +1,6 @@
 package org.hito.identity.community;
 
 import java.util.List;
-import org.hito.council.minutes.MinutesText.Part;
 import org.hito.identity.SignInLinkRule;
 import org.hito.identity.community.CommunitySetting.SettingChoice;
 import org.springframework.core.annotation.Order;

@@ -1,5 +1,6 @@
 package org.hito.identity.invitation;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -8,13 +9,14 @@ import java.util.stream.Stream;
 import org.hito.identity.PersonRules;
 import org.hito.identity.Role;
 import org.hito.identity.SeatsToFill;
+import org.hito.platform.PlainName;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /** What is accepted of somebody who is invited. */
 @Component
-class InvitationRules {
+public class InvitationRules {
 
     private final PersonRules rules;
     private final JdbcClient jdbc;
@@ -26,8 +28,23 @@ class InvitationRules {
         this.seats = seats;
     }
 
-    List<SeatsToFill.VacantSeat> vacantSeats() {
+    public List<SeatsToFill.VacantSeat> vacantSeats() {
         return seats.stream().flatMap(it -> it.vacant().stream()).toList();
+    }
+
+    /** Includes closed accounts, so that an exported list of people invites nobody again. */
+    public Set<String> accountNames() {
+        return jdbc.sql("SELECT display_name FROM person")
+                .query((row, n) -> PlainName.of(row.getString(1)))
+                .set();
+    }
+
+    /** Those of these lower-case email addresses that an account already has. */
+    public Set<String> usedAddresses(Collection<String> emails) {
+        return Set.copyOf(jdbc.sql("SELECT DISTINCT lower(email) FROM person WHERE lower(email) = ANY (?)")
+                .param(emails.toArray(String[]::new))
+                .query(String.class)
+                .list());
     }
 
     /** A place in a team can only be filled with the role of it. */

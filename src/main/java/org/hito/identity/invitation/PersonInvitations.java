@@ -109,6 +109,11 @@ public class PersonInvitations {
         return table.source();
     }
 
+    /** The invitation of a person, in any state. The caller checks who may read it. */
+    public Optional<Invitation> find(UUID person) {
+        return table.of(person);
+    }
+
     /** The invitation of a person who has not accepted it yet, for administrators. */
     public Optional<Invitation> unanswered(UUID person) {
         people.require(Role.ADMINISTRATOR);
@@ -130,7 +135,7 @@ public class PersonInvitations {
                 .toList();
     }
 
-    Sent invite(NewInvitation asked) {
+    public Sent invite(NewInvitation asked) {
         rules.check(asked).enforce();
         UUID seat = asked.seat();
         UUID person = register.add(new PeopleRegister.NewPerson(

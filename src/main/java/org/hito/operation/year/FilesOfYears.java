@@ -3,9 +3,9 @@ package org.hito.operation.year;
 import java.util.List;
 import org.hito.council.round.RoundAccess;
 import org.hito.document.DocumentView;
-import org.hito.document.ReadGrant;
 import org.hito.initiative.InitiativeAccess;
 import org.hito.initiative.Initiatives;
+import org.hito.initiative.document.ReadGrant;
 import org.springframework.stereotype.Component;
 
 /** Councils read the files of the steps in a plan or report that was put before them, unless they are recused. */

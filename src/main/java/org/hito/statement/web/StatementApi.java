@@ -3,7 +3,7 @@ package org.hito.statement.web;
 import io.swagger.v3.oas.annotations.Operation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import org.hito.dashboard.ReadingTrail;
+import org.hito.audit.ReadingTrail;
 import org.hito.finance.statement.StatementScope;
 import org.hito.platform.web.ExpensiveExport;
 import org.hito.platform.web.XlsxSheet;

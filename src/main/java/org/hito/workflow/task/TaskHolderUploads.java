@@ -1,7 +1,7 @@
 package org.hito.workflow.task;
 
 import java.util.UUID;
-import org.hito.document.UploadRight;
+import org.hito.initiative.document.UploadRight;
 import org.springframework.stereotype.Component;
 
 /** Whoever holds a task in an initiative may upload to it. */

@@ -9,7 +9,7 @@ import static org.mockito.Mockito.when;
 
 import java.io.OutputStream;
 import org.hito.assurance.proof.Proofs.Proof;
-import org.hito.dashboard.ReadingTrail;
+import org.hito.audit.ReadingTrail;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.web.MockHttpServletResponse;
 

@@ -6,7 +6,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
-import org.hito.dashboard.ReadingTrail;
+import org.hito.audit.ReadingTrail;
 import org.hito.platform.web.Csv;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;

@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.UUID;
 import org.hito.assurance.desk.EventLog;
-import org.hito.dashboard.ReadingTrail;
+import org.hito.audit.ReadingTrail;
 import org.hito.platform.Ids;
 import org.hito.platform.web.ExpensiveExport;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package org.hito.assurance.desk.web;
 
 import io.swagger.v3.oas.annotations.Operation;
 import org.hito.assurance.desk.TrailSearch;
-import org.hito.dashboard.web.EntryJson;
+import org.hito.history.web.EntryJson;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;

@@ -2,9 +2,9 @@ package org.hito.assurance.desk.web;
 
 import java.util.Map;
 import org.hito.assurance.desk.TrailSearch;
-import org.hito.dashboard.InitiativeHistory.Told;
-import org.hito.dashboard.TrailNames;
-import org.hito.dashboard.web.HistoryLine;
+import org.hito.history.InitiativeHistory.Told;
+import org.hito.history.TrailNames;
+import org.hito.history.web.HistoryLine;
 import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.hito.platform.web.ListExport;

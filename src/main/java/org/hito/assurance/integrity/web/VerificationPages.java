@@ -7,7 +7,7 @@ import org.hito.assurance.integrity.IntegrityCheck;
 import org.hito.audit.TrailAlarm;
 import org.hito.audit.TrailVerifier.Verdict;
 import org.hito.audit.record.SearchCheck;
-import org.hito.dashboard.DifferenceWords;
+import org.hito.history.DifferenceWords;
 import org.hito.initiative.InitiativeFrame;
 import org.hito.initiative.InitiativeFrames;
 import org.hito.platform.Ids;

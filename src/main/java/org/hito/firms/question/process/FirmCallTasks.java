@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.hito.briefing.brief.Brief.Line;
 import org.hito.firms.question.FirmAsks;
 import org.hito.firms.question.FirmCalls;
 import org.hito.firms.question.FirmQuestion;

@@ -1,0 +1,22 @@
+package org.hito.admin;
+
+import org.hito.identity.erasure.DataErased;
+import org.hito.spreadsheet.upload.UploadStore;
+import org.springframework.context.event.EventListener;
+import org.springframework.stereotype.Component;
+
+/** Deletes pending spreadsheet uploads at an erasure, because their files cannot be searched for the person. */
+@Component
+class UploadErasure {
+
+    private final UploadStore uploads;
+
+    UploadErasure(UploadStore uploads) {
+        this.uploads = uploads;
+    }
+
+    @EventListener(DataErased.class)
+    void erased() {
+        uploads.deleteAll();
+    }
+}

@@ -1,0 +1,9 @@
+package org.hito.admin.invitation;
+
+/** What a column of a list of people can hold. */
+public enum PeopleColumn {
+    NAME,
+    SURNAME,
+    EMAIL,
+    ROLES
+}

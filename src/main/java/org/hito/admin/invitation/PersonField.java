@@ -1,0 +1,26 @@
+package org.hito.admin.invitation;
+
+/** What a column of a list of people can hold. */
+enum PersonField {
+    FULL_NAME(PeopleColumn.NAME),
+    /** A plain "Name", which may be the whole name or the given names. */
+    NAME(PeopleColumn.NAME),
+    FIRST_NAME(PeopleColumn.NAME),
+    MIDDLE_NAME(PeopleColumn.NAME),
+    SURNAME(PeopleColumn.SURNAME),
+    SECOND_SURNAME(PeopleColumn.SURNAME),
+    EMAIL(PeopleColumn.EMAIL),
+    ROLES(PeopleColumn.ROLES),
+    /** A council seat. The released groups have no value for it, so it counts as a role. */
+    SEAT(PeopleColumn.ROLES);
+
+    private final PeopleColumn group;
+
+    PersonField(PeopleColumn group) {
+        this.group = group;
+    }
+
+    PeopleColumn group() {
+        return group;
+    }
+}

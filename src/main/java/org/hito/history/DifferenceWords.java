@@ -1,0 +1,281 @@
+package org.hito.history;
+
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.Comparison;
+import org.hito.audit.Difference;
+import org.hito.audit.EntryCheck;
+import org.hito.audit.History;
+import org.hito.audit.History.Place;
+import org.hito.audit.record.PageFiles;
+import org.hito.history.InitiativeHistory.Told;
+import org.hito.platform.Ids;
+import org.hito.platform.past.Past;
+import org.hito.workflow.engine.Models;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/** What tables and trail tell differently, both values in words. */
+@Component
+public class DifferenceWords {
+
+    /**
+     * @param spoiled whether the entry is not as it was written either, so that it proves nothing
+     * @param said the entry in a sentence, or null where there is none or it is spoiled
+     * @param entry path of the entry, or null where there is none
+     * @param path of the page that shows the record, or null where it is gone
+     * @param of what is told
+     */
+    public record Line(
+            String kind,
+            String field,
+            String trail,
+            String table,
+            boolean spoiled,
+            @Nullable String said,
+            @Nullable String entry,
+            @Nullable String path,
+            Difference of) {}
+
+    private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
+    private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
+
+    /** A form or model by key and version. */
+    private static final Pattern VERSION = Pattern.compile("(.+):(\\d{1,9})");
+
+    private static final Set<String> NO_VALUES = Set.of("", "[]", "{}");
+    private static final int SHOWN = 12;
+
+    /** Sentences call people by the names of today, which are what differs here. */
+    private static final String CALLED = "person";
+
+    private final TrailSentences sentences;
+    private final InitiativeHistory told;
+    private final History history;
+    private final EntryLabels labels;
+    private final ValueWords values;
+    private final KeptNames names;
+    private final EntryCheck check;
+    private final Past past;
+    private final MessageSource messages;
+    private final JsonMapper json;
+    private final Models models;
+
+    DifferenceWords(
+            TrailSentences sentences,
+            InitiativeHistory told,
+            History history,
+            EntryLabels labels,
+            ValueWords values,
+            KeptNames names,
+            EntryCheck check,
+            Past past,
+            MessageSource messages,
+            JsonMapper json,
+            Models models) {
+        this.models = models;
+        this.sentences = sentences;
+        this.told = told;
+        this.history = history;
+        this.labels = labels;
+        this.values = values;
+        this.names = names;
+        this.check = check;
+        this.past = past;
+        this.messages = messages;
+        this.json = json;
+    }
+
+    public List<Line> lines(List<Difference> differences) {
+        Set<UUID> ids = differences.stream()
+                .flatMap(it -> Stream.of(text(it.trail()), text(it.table())))
+                .flatMap(TrailNames::ids)
+                .collect(Collectors.toSet());
+        Map<UUID, String> known = names.of(ids);
+        Map<Place, Told> said = said(differences);
+        Set<Place> spoiled = spoiled(said.keySet());
+        Set<List<Object>> telling = differences.stream()
+                .filter(it -> !empty(it))
+                .map(DifferenceWords::thing)
+                .collect(Collectors.toSet());
+        // of a file that is gone everything differs, which one line says
+        Set<List<Object>> gone = differences.stream()
+                .filter(it -> isContent(it) && it.table() == null)
+                .map(DifferenceWords::thing)
+                .collect(Collectors.toSet());
+        Map<List<@Nullable Object>, List<Difference>> alike =
+                differences.stream().collect(Collectors.groupingBy(DifferenceWords::change));
+        return differences.stream()
+                .filter(it -> !empty(it) || !telling.contains(thing(it)))
+                .filter(it -> isContent(it) || !gone.contains(thing(it)))
+                .filter(it -> !saysLess(it, alike.getOrDefault(change(it), List.of())))
+                .map(it -> {
+                    DifferentParts parts = DifferentParts.of(parsed(it.trail()), parsed(it.table()));
+                    return new Line(
+                            it.kind(),
+                            field(it),
+                            words(it.kind(), it.field(), parts.trail(), known),
+                            words(it.kind(), it.field(), parts.table(), known),
+                            spoiled.contains(place(it)),
+                            spoiled.contains(place(it)) ? null : sentence(it, said),
+                            path(said.get(place(it))),
+                            it.path(),
+                            it);
+                })
+                .toList();
+    }
+
+    private static boolean isContent(Difference it) {
+        return it.kind().equals(PageFiles.KIND) && it.field().equals(Comparison.EVIDENCE);
+    }
+
+    /** The model, the step if it is one, and what differs. */
+    private String processField(Difference it) {
+        Locale language = LocaleContextHolder.getLocale();
+        String model = text(it.ids().get(Difference.MODEL));
+        String element = it.ids().get(Difference.ELEMENT);
+        return models.name(model, language)
+                + (element == null ? "" : " · " + models.label(model, element, language))
+                + " · "
+                + messages.getMessage("integrity.field." + it.field(), null, language);
+    }
+
+    private String field(Difference it) {
+        if (Difference.PROCESS_KINDS.contains(it.kind())) {
+            return processField(it);
+        }
+        return isContent(it)
+                ? messages.getMessage(
+                        it.table() == null ? "audit.file.gone" : "audit.file.content",
+                        null,
+                        LocaleContextHolder.getLocale())
+                : labels.of(it.field()).words();
+    }
+
+    /** What several kinds of records hold of one thing differs alike in each, whose names tell more or less of it. */
+    private static boolean saysLess(Difference it, List<Difference> alike) {
+        return alike.stream()
+                .map(Difference::ids)
+                .anyMatch(ids -> ids.size() > it.ids().size()
+                        && ids.entrySet().containsAll(it.ids().entrySet()));
+    }
+
+    private static List<@Nullable Object> change(Difference it) {
+        return Arrays.asList(it.kind(), it.field(), it.trail(), it.table(), it.stream(), it.seq());
+    }
+
+    /** A list without anything in it beside no list: it comes with a record that is gone or was slipped in, and tells nothing more. */
+    private static boolean empty(Difference it) {
+        return Stream.of(text(it.trail()), text(it.table())).allMatch(value -> NO_VALUES.contains(value));
+    }
+
+    private static List<Object> thing(Difference it) {
+        return List.of(it.kind(), it.stream(), it.ids());
+    }
+
+    private static @Nullable String path(@Nullable Told told) {
+        return told == null ? null : told.path();
+    }
+
+    /** @param said what {@link #said} answers */
+    public static @Nullable String sentence(Difference it, Map<Place, Told> said) {
+        Told told = said.get(place(it));
+        return told == null || it.kind().equals(CALLED) ? null : told.sentence();
+    }
+
+    /** Entries that are not as they were written. One of then may have lost a value since: what tells of that is younger. */
+    public Set<Place> spoiled(Collection<Place> places) {
+        return past.now(() -> check.flaws(places)).keySet();
+    }
+
+    /** The entries of these differences. */
+    public Map<Place, Told> said(Collection<Difference> differences) {
+        List<Place> places = differences.stream()
+                .filter(it -> it.seq() > 0)
+                .map(DifferenceWords::place)
+                .distinct()
+                .toList();
+        return places.isEmpty()
+                ? Map.of()
+                : told.told(List.copyOf(history.at(places).values())).stream()
+                        .collect(Collectors.toMap(
+                                it -> new Place(it.entry().stream(), it.entry().seq()), it -> it));
+    }
+
+    public static Place place(Difference it) {
+        return new Place(it.stream(), it.seq());
+    }
+
+    /** Both sides come as text: what is a list or several values by name is read as such. */
+    private @Nullable Object parsed(@Nullable String value) {
+        String text = text(value);
+        try {
+            return text.startsWith("[") || text.startsWith("{") ? json.readValue(text, Object.class) : value;
+        } catch (JacksonException noJson) {
+            return value;
+        }
+    }
+
+    private String words(String kind, String field, @Nullable Object value, Map<UUID, String> known) {
+        if (value instanceof Map<?, ?> values) {
+            return values.entrySet().stream()
+                    .map(it -> named(kind, String.valueOf(it.getKey()), it.getValue(), known))
+                    .collect(Collectors.joining(", "));
+        }
+        if (value instanceof Collection<?> values) {
+            return values.stream().map(it -> words(kind, field, it, known)).collect(Collectors.joining("; "));
+        }
+        String text = value == null ? "" : value.toString();
+        if (KeptNames.are(text)) {
+            return KeptNames.inWords(text, known);
+        }
+        return text.startsWith("/") ? TrailNames.inPath(text, known) : plain(kind, field, text);
+    }
+
+    /** A part of a value; that of a file by its id has no name. */
+    private String named(String kind, String part, @Nullable Object value, Map<UUID, String> known) {
+        String words = words(kind, part, value, known);
+        return Ids.find(part).isPresent() ? words : part(part) + ": " + (words.isEmpty() ? "–" : words);
+    }
+
+    private String part(String key) {
+        Matcher version = VERSION.matcher(key);
+        if (version.matches()) {
+            return String.valueOf(messages.getMessage(
+                    "portfolio.entry.version",
+                    new Object[] {values.ofReference(key), version.group(2)},
+                    LocaleContextHolder.getLocale()));
+        }
+        String own = messages.getMessage("audit.part." + key, null, null, LocaleContextHolder.getLocale());
+        return own == null ? labels.of(key).words() : own;
+    }
+
+    private String plain(String kind, String field, String text) {
+        if (NUMBER.matcher(text).matches()) {
+            return sentences.inWords(field.equals("total") ? "amount" : field, new BigDecimal(text));
+        }
+        if (text.equals("true") || text.equals("false")) {
+            return sentences.inWords(field, Boolean.valueOf(text));
+        }
+        return FINGERPRINT.matcher(text).matches() ? text.substring(0, SHOWN) + "…" : values.of(kind, field, text);
+    }
+
+    private static String text(@Nullable String value) {
+        return Objects.requireNonNullElse(value, "");
+    }
+}

@@ -1,0 +1,422 @@
+package org.hito.history;
+
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.hito.audit.AuditStream;
+import org.hito.audit.EraseValues;
+import org.hito.audit.History;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordTypes;
+import org.hito.council.round.ClosedPapers;
+import org.hito.council.round.RoundAccess;
+import org.hito.council.round.RoundList;
+import org.hito.council.round.RoundStatus;
+import org.hito.document.Documents;
+import org.hito.document.SubmittedFiles;
+import org.hito.identity.People;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.platform.Ids;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.PageLimit;
+import org.hito.project.register.ProjectAccess;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Removes from the history of an initiative what its reader may not see, by the {@link ReadRule rule} of each event. The entry
+ * itself stays, so that the chain can be followed. Auditors see everything.
+ */
+@Component
+class HistorySight {
+
+    /** The only key in the data of an entry whose content the reader may not see. */
+    static final String WITHHELD = "withheld";
+
+    private static final Set<String> DRAFT =
+            Set.of("data", "facts", "before", "after", "findings", "inputs", "document", "mediaType", "size");
+    private static final Set<String> FILE = Set.of("name", "document", "mediaType", "size");
+
+    /** All that a council reads in an entry about a project that was submitted to it: the stage, the totals and its conditions. */
+    private static final Set<String> STAGE_AND_TOTALS = Set.of(
+            "project",
+            "name",
+            "reference",
+            "kind",
+            "stage",
+            "gate",
+            "decision",
+            "decidedAt",
+            "decidedBy",
+            "gateRule",
+            "gateDecider",
+            "score",
+            "until",
+            "heldUntil",
+            "endedAt",
+            "sentBack",
+            "total",
+            "released",
+            "item",
+            "sha256",
+            "condition",
+            "text",
+            "keeper");
+
+    /** What was entered in a task of a project. */
+    private static final Set<String> ANSWERS = Set.of(
+            "data", "before", "after", "inputs", "flags", "flagReasons", "answers", "unmet", "grounds", "evidence");
+
+    private static final Set<String> TASK_OF_PROJECT = Set.of(
+            "data",
+            "inputs",
+            "flags",
+            "flagReasons",
+            "answers",
+            "unmet",
+            "grounds",
+            "concept",
+            "payee",
+            "amount",
+            "evidence",
+            "project");
+    private static final Set<String> OPINION = Set.of("text", "opinion", "grounds");
+    private static final Set<String> BALLOT = Set.of(
+            "vote",
+            "grounds",
+            "conditions",
+            "before",
+            "after",
+            "withdrawn",
+            "possible",
+            "marked",
+            "chosen",
+            "objection");
+
+    private static final Set<String> REPEATED = Set.of("values");
+    private static final Set<String> SECRET_VOTES = Set.of("secretVotes", "secretGrounds");
+
+    private final History history;
+    private final InitiativeAccess access;
+    private final RoundList rounds;
+    private final RoundAccess roundAccess;
+    private final ProjectAccess projects;
+    private final People people;
+    private final SubmittedFiles files;
+    private final RecordTypes types;
+    private final Documents documents;
+
+    HistorySight(
+            History history,
+            InitiativeAccess access,
+            RoundList rounds,
+            RoundAccess roundAccess,
+            ProjectAccess projects,
+            People people,
+            SubmittedFiles files,
+            RecordTypes types,
+            Documents documents) {
+        this.history = history;
+        this.access = access;
+        this.rounds = rounds;
+        this.roundAccess = roundAccess;
+        this.projects = projects;
+        this.people = people;
+        this.files = files;
+        this.types = types;
+        this.documents = documents;
+    }
+
+    /**
+     * What one reader sees of one initiative.
+     *
+     * @param submitted number of the entry up to which the work has been submitted
+     * @param closed papers that the reader does not see
+     * @param open rounds that still take ballots
+     * @param projects that were put before a body of the reader
+     * @param recusedFrom whether the reader is recused from an item
+     * @param submittedFiles ids of the files in submitted dossiers
+     * @param withdrawnFiles ids of the files whose names only auditors read
+     * @param rules gives the read rule of an entry
+     */
+    record Glance(
+            Sight sight,
+            UUID reader,
+            long submitted,
+            ClosedPapers closed,
+            Set<String> open,
+            Set<String> projects,
+            Predicate<UUID> recusedFrom,
+            Supplier<Set<String>> submittedFiles,
+            Supplier<Set<String>> withdrawnFiles,
+            Function<HistoryEntry, ReadRule> rules) {
+
+        static Glance ofAuditor(UUID reader) {
+            return new Glance(
+                    Sight.AUDIT,
+                    reader,
+                    Long.MAX_VALUE,
+                    ClosedPapers.NONE,
+                    Set.of(),
+                    Set.of(),
+                    item -> false,
+                    Set::of,
+                    Set::of,
+                    entry -> ReadRule.AUDITORS);
+        }
+
+        HistoryEntry cut(HistoryEntry entry) {
+            Map<String, @Nullable Object> data = entry.data();
+            if (data == null || sight == Sight.AUDIT) {
+                return entry;
+            }
+            if (EraseValues.erasedIn(entry).isPresent()) {
+                // it repeats what another entry says, which this reader may not see
+                return without(entry, data, REPEATED);
+            }
+            if (entry.event().equals("document.uploaded")
+                    && withdrawnFiles.get().contains(String.valueOf(data.get("document")))) {
+                return without(entry, data, FILE);
+            }
+            return switch (rules.apply(entry)) {
+                case AUDITORS, FORM -> withheld(entry);
+                case TEAM -> sight == Sight.TEAM ? entry : withheld(entry);
+                case DELIVERY -> sight == Sight.TEAM || data.get("price") == null ? entry : withheld(entry);
+                case BALLOT -> ballotIsHidden(entry, data) ? without(entry, data, BALLOT) : entry;
+                case UNLESS_RECUSED -> isRecused(data) ? withheld(entry) : withoutDrafts(entry, data);
+                case READERS -> withoutDrafts(entry, data);
+            };
+        }
+
+        private boolean ballotIsHidden(HistoryEntry entry, Map<String, @Nullable Object> data) {
+            String round = String.valueOf(data.get("round"));
+            return (open.contains(round) || closed.coverRound(round)) && !reader.equals(entry.actor());
+        }
+
+        private boolean isRecused(Map<String, @Nullable Object> data) {
+            if (sight != Sight.BODY) {
+                return false;
+            }
+            return data.containsKey("round")
+                    ? closed.coverRound(String.valueOf(data.get("round")))
+                    : Ids.find(String.valueOf(data.get("item")))
+                            .filter(recusedFrom)
+                            .isPresent();
+        }
+
+        private HistoryEntry withoutDrafts(HistoryEntry entry, Map<String, @Nullable Object> data) {
+            if (data.containsKey("secretVotes") && closed.coverRound(String.valueOf(data.get("round")))) {
+                return without(entry, data, SECRET_VOTES);
+            }
+            if (sight == Sight.BODY && ofUnknownProject(entry, data)) {
+                return without(
+                        entry, data, entry.event().startsWith("task.") ? TASK_OF_PROJECT : data.keySet(), Map.of());
+            }
+            if (sight == Sight.BODY && isWorkOnProject(entry, data)) {
+                // what is before the council is read on the sheet that was frozen for it
+                return without(
+                        entry,
+                        data,
+                        entry.event().startsWith("task.") ? ANSWERS : allBut(STAGE_AND_TOTALS, data),
+                        Map.of());
+            }
+            boolean draft = sight == Sight.BODY
+                    && (entry.seq() > submitted || closed.cover(entry.at()) || isUnsubmittedFile(entry, data));
+            return draft ? without(entry, data, drafted(entry.event())) : entry;
+        }
+
+        /** The name of a file often says who paid, or who was paid. */
+        private boolean isUnsubmittedFile(HistoryEntry entry, Map<String, @Nullable Object> data) {
+            return entry.event().startsWith("document.")
+                    && !submittedFiles.get().contains(String.valueOf(data.get("document")));
+        }
+
+        private static Set<String> allBut(Set<String> shown, Map<String, @Nullable Object> data) {
+            return data.keySet().stream().filter(it -> !shown.contains(it)).collect(Collectors.toSet());
+        }
+
+        private static Set<String> drafted(String event) {
+            return event.startsWith("council.opinion") ? OPINION : event.startsWith("document.") ? FILE : DRAFT;
+        }
+
+        /** Whichever module wrote it: of a task stays that it is there, of the rest nothing. */
+        private boolean ofUnknownProject(HistoryEntry entry, Map<String, @Nullable Object> data) {
+            return (data.get("project") != null || isWorkOnProject(entry, data))
+                    && !projects.contains(String.valueOf(data.get("project")));
+        }
+
+        private static boolean isWorkOnProject(HistoryEntry entry, Map<String, @Nullable Object> data) {
+            return entry.event().startsWith("project.")
+                    || String.valueOf(data.get("process")).startsWith("project-");
+        }
+
+        private static HistoryEntry without(
+                HistoryEntry entry, Map<String, @Nullable Object> data, Set<String> hidden) {
+            return without(entry, data, hidden, entry.evidence());
+        }
+
+        private static HistoryEntry without(
+                HistoryEntry entry,
+                Map<String, @Nullable Object> data,
+                Set<String> hidden,
+                Map<String, String> evidence) {
+            Map<String, @Nullable Object> rest = new HashMap<>(data);
+            if (!rest.keySet().removeAll(hidden)) {
+                return entry;
+            }
+            return new HistoryEntry(
+                    entry.stream(),
+                    entry.seq(),
+                    entry.at(),
+                    entry.actorKind(),
+                    entry.actor(),
+                    entry.event(),
+                    entry.reference(),
+                    evidence,
+                    rest,
+                    entry.hash());
+        }
+    }
+
+    Glance on(Initiative initiative) {
+        Sight sight = access.sight(initiative);
+        UUID reader = people.current().id();
+        if (sight == Sight.ADVISER) {
+            throw new NotAllowed("problem.history-not-visible");
+        }
+        if (sight == Sight.AUDIT) {
+            return Glance.ofAuditor(reader);
+        }
+        Set<String> open = rounds
+                .page(new RoundList.Filter(initiative.id(), null, RoundStatus.OPEN), null, PageLimit.DEFAULT)
+                .items()
+                .stream()
+                .map(it -> it.id().toString())
+                .collect(Collectors.toUnmodifiableSet());
+        ClosedPapers closed = roundAccess.papersClosed(initiative.id());
+        long submitted = history.last(AuditStream.initiative(initiative.id()), "initiative.milestone-submitted");
+        Set<String> shown = sight == Sight.BODY
+                ? projects.shown().stream().map(UUID::toString).collect(Collectors.toUnmodifiableSet())
+                : Set.of();
+        return new Glance(
+                sight,
+                reader,
+                submitted,
+                closed,
+                open,
+                shown,
+                this::isRecusedFrom,
+                submittedFiles(initiative.id()),
+                withdrawnFiles(Set.of(initiative.id())),
+                types::readRule);
+    }
+
+    /** The same of several at once, by their ids. */
+    Map<UUID, Glance> on(Collection<Initiative> several) {
+        UUID reader = people.current().id();
+        Map<UUID, Sight> sights = access.sights(several);
+        if (sights.containsValue(Sight.ADVISER)) {
+            throw new NotAllowed("problem.history-not-visible");
+        }
+        if (sights.values().stream().allMatch(it -> it == Sight.AUDIT)) {
+            return several.stream().collect(Collectors.toMap(Initiative::id, it -> Glance.ofAuditor(reader)));
+        }
+        Set<String> open = rounds.openIn(sights.keySet()).stream()
+                .map(it -> it.id().toString())
+                .collect(Collectors.toUnmodifiableSet());
+        Map<UUID, ClosedPapers> closed = roundAccess.papersClosed(sights.keySet());
+        Map<String, Long> submitted = history.last(
+                sights.keySet().stream().map(AuditStream::initiative).toList(), "initiative.milestone-submitted");
+        Set<String> shown = sights.containsValue(Sight.BODY)
+                ? projects.shown().stream().map(UUID::toString).collect(Collectors.toUnmodifiableSet())
+                : Set.of();
+        Supplier<Set<String>> withdrawn = withdrawnFiles(sights.keySet());
+        return several.stream()
+                .map(Initiative::id)
+                .collect(Collectors.toMap(
+                        id -> id,
+                        id -> new Glance(
+                                Objects.requireNonNull(sights.get(id)),
+                                reader,
+                                submitted.getOrDefault(
+                                        AuditStream.initiative(id).name(), 0L),
+                                closed.getOrDefault(id, ClosedPapers.NONE),
+                                open,
+                                shown,
+                                this::isRecusedFrom,
+                                submittedFiles(id),
+                                withdrawn,
+                                types::readRule)));
+    }
+
+    private boolean isRecusedFrom(UUID item) {
+        return !roundAccess.recusedFrom(List.of(item)).isEmpty();
+    }
+
+    /** Loaded only when a council member reads an entry about a file. */
+    private Supplier<Set<String>> submittedFiles(UUID initiative) {
+        return SingletonSupplier.of(() -> files.ids(initiative));
+    }
+
+    /** Loaded only when an entry about a file is read. */
+    private Supplier<Set<String>> withdrawnFiles(Set<UUID> initiatives) {
+        return SingletonSupplier.of(() -> documents.withdrawnIn(initiatives));
+    }
+
+    /** For somebody who works on a project without being in the team: no confidential entries, and no opinions of advisers. */
+    HistoryEntry outsideTheTeam(HistoryEntry entry) {
+        Map<String, @Nullable Object> data = entry.data();
+        if (data == null) {
+            return entry;
+        }
+        if (types.readRule(entry) != ReadRule.READERS) {
+            return withheld(entry);
+        }
+        return entry.event().equals("council.opinion-given") ? Glance.without(entry, data, OPINION) : entry;
+    }
+
+    /** Whether the reader may see what was entered at that moment: members of the council, once it lies before them. */
+    boolean mayRead(Initiative initiative, Instant enteredAt) {
+        Sight sight = access.sight(initiative);
+        if (!sight.submittedOnly()) {
+            return true;
+        }
+        AuditStream stream = AuditStream.initiative(initiative.id());
+        return !roundAccess.papersClosed(initiative.id()).cover(enteredAt)
+                && history.entry(stream, history.last(stream, "initiative.milestone-submitted"))
+                        .filter(it -> !enteredAt.isAfter(it.at()))
+                        .isPresent();
+    }
+
+    /** The entry without its content. It keeps its place, time, actor, event and hash. */
+    private static HistoryEntry withheld(HistoryEntry entry) {
+        return new HistoryEntry(
+                entry.stream(),
+                entry.seq(),
+                entry.at(),
+                entry.actorKind(),
+                entry.actor(),
+                entry.event(),
+                entry.reference(),
+                Map.of(),
+                Map.of(WITHHELD, true),
+                entry.hash());
+    }
+
+    static List<HistoryEntry> cut(List<HistoryEntry> entries, Glance glance) {
+        return entries.stream().map(glance::cut).toList();
+    }
+}

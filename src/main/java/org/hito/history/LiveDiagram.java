@@ -1,0 +1,323 @@
+package org.hito.history;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.council.body.WhoCan;
+import org.hito.form.FormValue;
+import org.hito.identity.People;
+import org.hito.identity.PersonView;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.YearTold;
+import org.hito.platform.NotFound;
+import org.hito.platform.PageLimit;
+import org.hito.platform.past.Past;
+import org.hito.project.register.Project;
+import org.hito.project.register.ProjectAccess;
+import org.hito.workflow.engine.Models;
+import org.hito.workflow.engine.Processes;
+import org.hito.workflow.engine.Processes.ProcessNode;
+import org.hito.workflow.task.MyTasks;
+import org.hito.workflow.task.TasksOfProcess;
+import org.hito.workflow.task.TasksOfProcess.TaskTrace;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Where the work of an initiative or of a project stands in its diagrams, from the whole life down to the running step. */
+@Component
+public class LiveDiagram {
+
+    private static final String LIFECYCLE = "initiative-lifecycle";
+    private static final String GATING = "project-gating";
+
+    /**
+     * Whose diagrams are looked at.
+     *
+     * @param process of the whole life
+     * @param key of that life, the id of its aggregate
+     * @param base address under which the diagrams lie
+     * @param elsewhere steps that were gone through before this came here
+     * @param readable whether the reader may see what was entered at that moment
+     */
+    public record Life(
+            String process,
+            UUID key,
+            UUID initiative,
+            String base,
+            Set<String> elsewhere,
+            Predicate<Instant> readable) {}
+
+    /** A step in the list beside the picture; {@code opens} leads to the diagram that it calls. */
+    public record Line(String id, String name, String state, boolean human, String path, @Nullable String opens) {}
+
+    /** A diagram on the way down to the one shown. */
+    public record Crumb(String name, String path) {}
+
+    /**
+     * One diagram of an initiative with its tokens.
+     *
+     * @param years what follows the creation of an initiative, where its whole life is shown
+     */
+    public record Shown(
+            ProcessNode node,
+            String name,
+            List<Crumb> above,
+            List<String> flows,
+            List<Line> lines,
+            List<Crumb> years) {}
+
+    /**
+     * Something that was done at a step, or is open there.
+     *
+     * @param who who did it or has it now, or null
+     * @param path of the task, if the reader may do it
+     * @param hidden whether something was entered that the reader may not see yet
+     */
+    public record Act(
+            TaskTrace task, @Nullable String who, @Nullable String path, List<FormValue> form, boolean hidden) {}
+
+    /** @param called diagrams that the step has called, oldest first */
+    public record Step(String name, String state, String purpose, List<Act> acts, List<Crumb> called) {}
+
+    private final Processes processes;
+    private final Models models;
+    private final TasksOfProcess tasks;
+    private final MyTasks myTasks;
+    private final People people;
+    private final EntryReading reading;
+    private final HistorySight sight;
+    private final ProjectAccess projects;
+    private final YearTold years;
+    private final Past past;
+    private final WhoCan whoCan;
+
+    LiveDiagram(
+            Processes processes,
+            Models models,
+            TasksOfProcess tasks,
+            MyTasks myTasks,
+            People people,
+            EntryReading reading,
+            HistorySight sight,
+            ProjectAccess projects,
+            YearTold years,
+            Past past,
+            WhoCan whoCan) {
+        this.processes = processes;
+        this.models = models;
+        this.tasks = tasks;
+        this.myTasks = myTasks;
+        this.people = people;
+        this.reading = reading;
+        this.sight = sight;
+        this.projects = projects;
+        this.years = years;
+        this.past = past;
+        this.whoCan = whoCan;
+    }
+
+    public Life of(Initiative initiative) {
+        return new Life(
+                LIFECYCLE,
+                initiative.id(),
+                initiative.id(),
+                "/initiatives/" + initiative.id() + "/diagram",
+                StepsBefore.of(initiative),
+                at -> sight.mayRead(initiative, at));
+    }
+
+    /** The diagrams of a project; its forms are read by whoever sees the work in it. */
+    public Life of(Project project) {
+        return new Life(
+                GATING,
+                project.id(),
+                project.initiative(),
+                "/projects/" + project.id() + "/diagram",
+                Set.of(),
+                at -> projects.seesWork(project));
+    }
+
+    /**
+     * Where a process lies in the diagrams of its life, or null for a life that has none.
+     *
+     * @param life process of the whole of it
+     * @param process instance
+     */
+    public static @Nullable String path(String life, @Nullable String key, String process) {
+        String base = life.equals(LIFECYCLE) ? "/initiatives/" : life.equals(GATING) ? "/projects/" : null;
+        return base == null || key == null ? null : base + key + "/diagram/" + process;
+    }
+
+    /** The whole tree; its root is the life. */
+    public ProcessNode root(Life life) {
+        List<ProcessNode> roots = processes.tree(life.process(), life.key().toString());
+        if (roots.isEmpty()) {
+            throw new NotFound("problem.diagram-not-found");
+        }
+        return roots.get(roots.size() - 1);
+    }
+
+    /** @param process id of a process of the tree, or null for its root */
+    public Shown show(Life life, @Nullable String process) {
+        List<ProcessNode> way = way(life, process);
+        ProcessNode node = way.get(way.size() - 1);
+        String base = life.base();
+        return new Shown(
+                node,
+                name(node),
+                way.subList(0, way.size() - 1).stream()
+                        .map(it -> new Crumb(name(it), it == way.get(0) ? base : base + "/" + it.id()))
+                        .toList(),
+                models.flowsWalked(node),
+                models.stepsOf(node.definitionId(), LocaleContextHolder.getLocale()).stream()
+                        .map(it -> new Line(
+                                it.id(),
+                                it.name(),
+                                state(life, node, it.id()),
+                                it.kind().human(),
+                                base + "/" + node.id() + "/steps/" + it.id(),
+                                called(node, it.id())
+                                        .reduce((one, later) -> later)
+                                        .map(child -> base + "/" + child.id())
+                                        .orElse(null)))
+                        .toList(),
+                process == null ? years(life) : List.of());
+    }
+
+    private List<Crumb> years(Life life) {
+        return led(life).stream()
+                .flatMap(year ->
+                        tree(year).map(it -> new Crumb(String.valueOf(year.year()), life.base() + "/" + it.id())))
+                .toList();
+    }
+
+    /** The creation of an initiative ends where its years begin, each with a diagram of its own. */
+    private List<YearTold.Led> led(Life life) {
+        return life.process().equals(LIFECYCLE) ? years.all(life.key()) : List.of();
+    }
+
+    private Stream<ProcessNode> tree(YearTold.Led year) {
+        return processes.tree(year.process(), year.key().toString()).stream();
+    }
+
+    /** What happened at one step of a process. */
+    public Step step(Life life, String process, String element) {
+        List<ProcessNode> way = way(life, process);
+        ProcessNode node = way.get(way.size() - 1);
+        var locale = LocaleContextHolder.getLocale();
+        boolean known = models.stepsOf(node.definitionId(), locale).stream()
+                .anyMatch(it -> it.id().equals(element));
+        if (!known) {
+            throw new NotFound("problem.diagram-not-found");
+        }
+        return new Step(
+                models.labelIn(node.definitionId(), element, locale),
+                state(life, node, element),
+                models.documentation(node.definitionId(), element, locale),
+                acts(life, tasks.at(node.id(), element)),
+                called(node, element)
+                        .map(it -> new Crumb(name(it), life.base() + "/" + it.id()))
+                        .toList());
+    }
+
+    private List<Act> acts(Life life, List<TaskTrace> traces) {
+        Map<UUID, PersonView> names = people.all(
+                traces.stream().flatMap(it -> Stream.ofNullable(it.doneBy())).collect(Collectors.toSet()));
+        Set<String> mine = traces.stream().anyMatch(TaskTrace::open)
+                ? myTasks.page(life.initiative(), MyTasks.Scope.BOTH, null, PageLimit.MAX).items().stream()
+                        .map(MyTasks.TaskView::id)
+                        .collect(Collectors.toSet())
+                : Set.of();
+        Map<String, String> inCharge = whoCan.namesIn(
+                life.initiative(),
+                traces.stream().filter(TaskTrace::open).map(TaskTrace::id).toList());
+        return traces.stream()
+                .map(it -> act(life, it, it.open() ? inCharge.get(it.id()) : doneBy(it, names), mine))
+                .toList();
+    }
+
+    private static @Nullable String doneBy(TaskTrace trace, Map<UUID, PersonView> names) {
+        PersonView person = trace.doneBy() == null ? null : names.get(trace.doneBy());
+        return person == null ? null : person.displayName();
+    }
+
+    private Act act(Life life, TaskTrace trace, @Nullable String who, Set<String> mine) {
+        boolean entered = trace.doneAt() != null && trace.seat() == null;
+        boolean visible = entered && life.readable().test(Objects.requireNonNull(trace.doneAt()));
+        return new Act(
+                trace,
+                who,
+                trace.open() && mine.contains(trace.id()) ? "/tasks/" + trace.id() : null,
+                visible ? reading.form(trace.id()) : List.of(),
+                entered && !visible);
+    }
+
+    private String name(ProcessNode node) {
+        return models.labelIn(node.definitionId(), node.definition(), LocaleContextHolder.getLocale());
+    }
+
+    private static String state(Life life, ProcessNode node, String element) {
+        if (node.activeElements().contains(element)) {
+            return "ACTIVE";
+        }
+        if (node.finishedElements().contains(element)) {
+            return "DONE";
+        }
+        return node.definition().equals(life.process()) && life.elsewhere().contains(element) ? "BEFORE" : "OPEN";
+    }
+
+    private static Stream<ProcessNode> called(ProcessNode node, String element) {
+        return node.children().stream().filter(it -> element.equals(it.callElement()));
+    }
+
+    /** From the root down to the process; 404 for one that belongs to another life. */
+    private List<ProcessNode> way(Life life, @Nullable String process) {
+        return past.one(LiveDiagram::began, () -> wayTo(life, process));
+    }
+
+    /** The last of them began when its first step was left, which its start is at once. */
+    private static Instant began(List<ProcessNode> way) {
+        return way.get(way.size() - 1).visits().values().stream()
+                .map(it -> Objects.requireNonNullElse(it.firstLeft(), it.lastEntered()))
+                .min(Comparator.naturalOrder())
+                .orElseThrow(() -> new NotFound("problem.diagram-not-found"));
+    }
+
+    private List<ProcessNode> wayTo(Life life, @Nullable String process) {
+        ProcessNode root = root(life);
+        return process == null
+                ? List.of(root)
+                : find(root, process)
+                        .or(() -> led(life).stream()
+                                .flatMap(this::tree)
+                                .flatMap(it -> find(it, process).stream())
+                                .findFirst()
+                                .map(below -> Stream.concat(Stream.of(root), below.stream())
+                                        .toList()))
+                        .orElseThrow(() -> new NotFound("problem.diagram-not-found"));
+    }
+
+    private static Optional<List<ProcessNode>> find(ProcessNode node, String process) {
+        if (node.id().equals(process)) {
+            return Optional.of(List.of(node));
+        }
+        return node.children().stream()
+                .flatMap(it -> find(it, process).stream())
+                .findFirst()
+                .map(below -> {
+                    List<ProcessNode> way = new ArrayList<>(List.of(node));
+                    way.addAll(below);
+                    return way;
+                });
+    }
+}

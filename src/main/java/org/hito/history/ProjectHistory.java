@@ -1,0 +1,70 @@
+package org.hito.history;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.History;
+import org.hito.council.round.RoundList;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.project.register.Project;
+import org.hito.project.register.ProjectAccess;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** What the history of an initiative tells of one of its projects, for those who see the work in it; of its votes for the team and auditors. */
+@Component
+public class ProjectHistory {
+
+    private final ProjectAccess access;
+    private final History history;
+    private final InitiativeHistory sentences;
+    private final Initiatives initiatives;
+    private final HistorySight sight;
+    private final RoundList rounds;
+
+    ProjectHistory(
+            ProjectAccess access,
+            History history,
+            InitiativeHistory sentences,
+            Initiatives initiatives,
+            HistorySight sight,
+            RoundList rounds) {
+        this.access = access;
+        this.history = history;
+        this.sentences = sentences;
+        this.initiatives = initiatives;
+        this.sight = sight;
+        this.rounds = rounds;
+    }
+
+    /** In the order that is asked for. */
+    @Transactional(readOnly = true)
+    public PageOf<InitiativeHistory.Told> page(UUID id, boolean newestFirst, @Nullable String after, int limit) {
+        Project project = access.visible(id);
+        if (!access.seesWork(project)) {
+            throw new NotAllowed("problem.history-not-visible");
+        }
+        UUID initiative = project.initiative();
+        Map<String, String> things = new HashMap<>(Map.of(id.toString(), "project"));
+        if (!access.seesWorkOf(initiative)) {
+            return history.about(AuditStream.initiative(initiative), things, newestFirst, after, limit)
+                    .with(found -> sentences.toldInProject(
+                            found.stream().map(sight::outsideTheTeam).toList()));
+        }
+        // entries of a vote name neither the project nor, after the first one, what was asked
+        PageOf.all(from -> rounds.page(new RoundList.Filter(initiative, null, null), from, PageLimit.MAX))
+                .filter(it -> id.equals(it.item().project()))
+                .forEach(it -> {
+                    things.put(it.id().toString(), "round");
+                    things.put(it.item().id().toString(), "item");
+                });
+        HistorySight.Glance glance = sight.on(initiatives.get(initiative));
+        return history.about(AuditStream.initiative(initiative), things, newestFirst, after, limit)
+                .with(found -> sentences.toldInProject(HistorySight.cut(found, glance)));
+    }
+}

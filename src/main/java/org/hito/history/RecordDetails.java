@@ -1,0 +1,131 @@
+package org.hito.history;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.annulment.Annulment;
+import org.hito.annulment.Annulments;
+import org.hito.annulment.AnyRecord;
+import org.hito.annulment.AnyRecords;
+import org.hito.audit.ChangeLog;
+import org.hito.audit.History;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.record.RecordLookup;
+import org.hito.form.FormValue;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.Ids;
+import org.hito.platform.NotFound;
+import org.hito.workflow.correction.CorrectRecord;
+import org.springframework.stereotype.Component;
+
+/** Reads any record that can be annulled: its values, its annulment and its corrections. */
+@Component
+public class RecordDetails {
+
+    /** An audit entry about the record, with the values that it changed or annulled. */
+    public record Change(InitiativeHistory.Told told, List<EntryReading.Line> lines) {}
+
+    private static final int MAX_CHANGES = 100;
+
+    private final AnyRecords records;
+    private final CorrectRecord correction;
+    private final History history;
+    private final InitiativeHistory sentences;
+    private final EntryReading reading;
+    private final TeamAccess team;
+    private final People people;
+    private final Annulments annulments;
+    private final RecordLookup lookup;
+
+    RecordDetails(
+            AnyRecords records,
+            CorrectRecord correction,
+            History history,
+            InitiativeHistory sentences,
+            EntryReading reading,
+            TeamAccess team,
+            People people,
+            Annulments annulments,
+            RecordLookup lookup) {
+        this.records = records;
+        this.correction = correction;
+        this.history = history;
+        this.sentences = sentences;
+        this.reading = reading;
+        this.team = team;
+        this.people = people;
+        this.annulments = annulments;
+        this.lookup = lookup;
+    }
+
+    /** Throws {@link NotFound} for those outside the team, because the reason may be confidential. */
+    public Optional<Annulment> annulment(AnyRecord record) {
+        Optional<Annulment> found = annulments.find(record.type(), record.id());
+        if (found.map(Annulment::initiative)
+                .filter(it -> !team.readsConfidential(it))
+                .isPresent()) {
+            throw new NotFound("problem.not-found");
+        }
+        return found;
+    }
+
+    /** Empty if the record has no form. Not for an annulled record. */
+    public List<FormValue> values(AnyRecord record) {
+        return correction
+                .stored(record)
+                .map(it -> reading.values(it.schema(), it.initial()))
+                .orElse(List.of());
+    }
+
+    /** The newest first. Empty if the type lists none, or the user is neither in the team, an auditor, nor able to correct the record. */
+    public Optional<List<Change>> changes(AnyRecord record) {
+        return record.changes()
+                .filter(log -> readsChanges(record, log))
+                .map(log -> sentences.told(history.of(log, MAX_CHANGES)).stream()
+                        .map(it -> new Change(it, lines(it.entry())))
+                        .toList());
+    }
+
+    private boolean readsChanges(AnyRecord record, ChangeLog log) {
+        return log.stream()
+                .initiative()
+                .map(team::readsConfidential)
+                .orElseGet(() -> people.current().has(Role.AUDITOR)
+                        || records.permission(record).isGranted());
+    }
+
+    private List<EntryReading.Line> lines(HistoryEntry entry) {
+        List<EntryReading.Line> lines = reading.lines(entry).stream()
+                .map(this::named)
+                .filter(it -> !it.technical())
+                .toList();
+        boolean corrected = lines.stream().anyMatch(it -> it.before() != null);
+        return lines.stream()
+                .filter(it -> !corrected || it.before() != null || it.key().equals("grounds"))
+                .filter(it -> !repeatsTitle(it, lines))
+                .toList();
+    }
+
+    /** A changed reference, such as the firm, is shown by the titles of the two records. */
+    private EntryReading.Line named(EntryReading.Line line) {
+        String before = line.before();
+        if (before == null || Ids.find(line.after()).isEmpty()) {
+            return line;
+        }
+        Map<UUID, String> titles =
+                lookup.titles(TrailNames.ids(before + " " + line.after()).toList());
+        String after = TrailNames.inWords(line.after(), titles);
+        return new EntryReading.Line(
+                line.key(), line.label(), TrailNames.inWords(before, titles), after, TrailNames.isIds(after));
+    }
+
+    private static boolean repeatsTitle(EntryReading.Line line, List<EntryReading.Line> lines) {
+        return line.key().equals(Annulments.TITLE)
+                && lines.stream()
+                        .anyMatch(
+                                it -> !it.key().equals(line.key()) && it.after().equals(line.after()));
+    }
+}

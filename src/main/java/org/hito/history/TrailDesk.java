@@ -1,0 +1,124 @@
+package org.hito.history;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.hito.audit.AuditStream;
+import org.hito.audit.History;
+import org.hito.audit.HistoryQuery;
+import org.hito.council.body.Bodies;
+import org.hito.council.body.Body;
+import org.hito.history.InitiativeHistory.Told;
+import org.hito.identity.People;
+import org.hito.identity.PeopleDirectory;
+import org.hito.identity.Role;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.NotFound;
+import org.hito.platform.PageOf;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** The whole trail for the auditor: all streams and what is in each. Nobody else comes in. */
+@Component
+public class TrailDesk {
+
+    /** @param name of what the stream is about, or the stream's own */
+    public record Line(History.Head head, String name) {}
+
+    /**
+     * Which entries of a stream are asked for; nulls leave a side open.
+     *
+     * @param kind what stands before the dot of the event: {@code access}
+     * @param person username or name
+     */
+    public record Filter(
+            AuditStream stream,
+            @Nullable String kind,
+            @Nullable String person,
+            @Nullable Instant from,
+            @Nullable Instant until) {}
+
+    private final History history;
+    private final InitiativeHistory sentences;
+    private final Bodies bodies;
+    private final TrailNames names;
+    private final People people;
+    private final PeopleDirectory directory;
+
+    TrailDesk(
+            History history,
+            InitiativeHistory sentences,
+            Bodies bodies,
+            TrailNames names,
+            People people,
+            PeopleDirectory directory) {
+        this.history = history;
+        this.sentences = sentences;
+        this.bodies = bodies;
+        this.names = names;
+        this.people = people;
+        this.directory = directory;
+    }
+
+    public PageOf<Line> streams(@Nullable String after, int limit) {
+        mustAudit();
+        return history.streams(after, limit).with(heads -> {
+            Map<String, String> about =
+                    names.ofStreams(heads.stream().map(History.Head::stream).toList());
+            return heads.stream()
+                    .map(it -> new Line(it, about.getOrDefault(it.stream(), it.stream())))
+                    .toList();
+        });
+    }
+
+    /** Entries of a stream, newest first. */
+    public PageOf<Told> entries(Filter filter, @Nullable String after, int limit) {
+        mustAudit();
+        PageOf<org.hito.audit.HistoryEntry> page = history.page(
+                new HistoryQuery(
+                        filter.stream,
+                        who(filter.person),
+                        filter.kind == null || filter.kind.isBlank() ? null : filter.kind.strip() + ".",
+                        filter.from,
+                        filter.until,
+                        true),
+                after,
+                limit);
+        return new PageOf<>(sentences.told(page.items()), page.next());
+    }
+
+    public Told entry(AuditStream stream, String seq) {
+        mustAudit();
+        return sentences
+                .told(List.of(history.entry(stream, InitiativeHistory.number(seq))
+                        .orElseThrow(() -> new NotFound("problem.entry-not-found"))))
+                .get(0);
+    }
+
+    public List<String> kinds(AuditStream stream) {
+        mustAudit();
+        return history.kinds(stream);
+    }
+
+    /** The body that a stream is about. */
+    public Body body(UUID id) {
+        mustAudit();
+        return bodies.get(id);
+    }
+
+    /** The person of that username, else whoever is called so, which may be nobody; null where nobody is asked for. */
+    public @Nullable Set<UUID> who(@Nullable String typed) {
+        if (typed == null || typed.isBlank()) {
+            return null;
+        }
+        return people.findByUsername(typed.strip()).map(it -> Set.of(it.id())).orElseGet(() -> directory.meant(typed));
+    }
+
+    public void mustAudit() {
+        if (!people.current().has(Role.AUDITOR)) {
+            throw new NotAllowed("problem.auditor-only");
+        }
+    }
+}

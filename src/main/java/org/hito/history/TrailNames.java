@@ -1,0 +1,178 @@
+package org.hito.history;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.PeopleNames;
+import org.hito.audit.record.RecordLookup;
+import org.hito.council.body.Bodies;
+import org.hito.council.item.ItemTitles;
+import org.hito.council.round.RoundList;
+import org.hito.identity.FirmNames;
+import org.hito.initiative.Initiatives;
+import org.hito.project.register.Projects;
+import org.hito.workflow.task.TaskThings;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** What entries keep by its id, by the name that it has now: people, initiatives, projects and bodies. */
+@Component("trailNames")
+public class TrailNames {
+
+    /** Address of what somebody asked for: only the trail of readings and refusals has it, which auditors read. */
+    static final String PATH = "path";
+
+    /** Those who are told of in a sentence beside the one who acted. */
+    private static final Set<String> PEOPLE = Set.of("holder", "substitute", "person", "owner");
+
+    private static final Pattern ID = Pattern.compile("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+    private static final Pattern IDS = Pattern.compile(ID + "(, " + ID + ")*");
+    private static final int SHOWN = 8;
+
+    private final PeopleNames people;
+    private final Initiatives initiatives;
+    private final Projects projects;
+    private final Bodies bodies;
+    private final RoundList rounds;
+    private final ItemTitles titles;
+    private final ObjectProvider<FirmNames> firms;
+    private final TaskThings tasks;
+    private final RecordLookup records;
+    private final MessageSource messages;
+
+    TrailNames(
+            PeopleNames people,
+            Initiatives initiatives,
+            Projects projects,
+            Bodies bodies,
+            RoundList rounds,
+            ItemTitles titles,
+            ObjectProvider<FirmNames> firms,
+            TaskThings tasks,
+            RecordLookup records,
+            MessageSource messages) {
+        this.people = people;
+        this.initiatives = initiatives;
+        this.projects = projects;
+        this.bodies = bodies;
+        this.rounds = rounds;
+        this.titles = titles;
+        this.firms = firms;
+        this.tasks = tasks;
+        this.records = records;
+        this.messages = messages;
+    }
+
+    /** What the sentences of these entries name by an id. */
+    Map<UUID, String> in(List<HistoryEntry> entries) {
+        Map<UUID, String> names = new HashMap<>(inPaths(ids(entries, PATH::equals)));
+        names.putAll(people(ids(entries, PEOPLE::contains)));
+        return names;
+    }
+
+    /** What an address names by its id, for auditors; empty where it has no name of its own. */
+    public String ofThing(UUID id) {
+        return inPaths(Set.of(id)).getOrDefault(id, "");
+    }
+
+    /** For auditors, who see every round and every organisation: only they read addresses. */
+    Map<UUID, String> inPaths(Set<UUID> ids) {
+        Map<UUID, String> names = new HashMap<>(all(ids));
+        List<UUID> others = ids.stream().filter(it -> !names.containsKey(it)).toList();
+        if (!others.isEmpty()) {
+            records.titles(others).forEach((id, title) -> names.put(id, titles.say(title)));
+            firms.forEach(it -> names.putAll(it.names(others)));
+            rounds.all(others)
+                    .forEach(it -> names.put(it.id(), titles.say(it.item().title())));
+            tasks.named(others.stream().map(UUID::toString).toList(), titles::say)
+                    .forEach((id, name) -> names.put(UUID.fromString(id), name));
+        }
+        return names;
+    }
+
+    /** Names by id; what has none is left out. */
+    public Map<UUID, String> all(Set<UUID> ids) {
+        if (ids.isEmpty()) {
+            return Map.of();
+        }
+        Map<UUID, String> names = new HashMap<>(initiatives.names(ids));
+        names.putAll(projects.names(ids));
+        names.putAll(people(ids));
+        names.putAll(bodies.names(ids));
+        return names;
+    }
+
+    /** What histories are about, by their streams; one that is about nothing any more keeps the name of its stream. */
+    Map<String, String> ofStreams(List<String> streams) {
+        Map<UUID, String> names = all(streams.stream().flatMap(TrailNames::ids).collect(Collectors.toSet()));
+        return streams.stream().distinct().collect(Collectors.toMap(it -> it, it -> ids(it).map(names::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(it)));
+    }
+
+    /** The same for a page: what is about nothing else is said in words. */
+    public Map<String, String> said(List<String> streams) {
+        Map<String, String> names = ofStreams(streams);
+        names.replaceAll((stream, name) -> String.valueOf(
+                messages.getMessage("portfolio.audit.stream." + name, null, name, LocaleContextHolder.getLocale())));
+        return names;
+    }
+
+    public String ofStream(String stream) {
+        return said(List.of(stream)).getOrDefault(stream, stream);
+    }
+
+    /** An address with names in the place of ids; of an id without a name its beginning tells it from others. */
+    static String inPath(String path, Map<UUID, String> names) {
+        return ID.matcher(path)
+                .replaceAll(found -> Matcher.quoteReplacement(names.getOrDefault(
+                        UUID.fromString(found.group()), found.group().substring(0, SHOWN) + "…")));
+    }
+
+    /** Whether a value is ids and nothing else: one that somebody typed in a text stays. */
+    static boolean isIds(String value) {
+        return IDS.matcher(value).matches();
+    }
+
+    /** Ids by their names; those that have none stay. */
+    static String inWords(String value, Map<UUID, String> names) {
+        return isIds(value)
+                ? ID.matcher(value)
+                        .replaceAll(found -> Matcher.quoteReplacement(
+                                names.getOrDefault(UUID.fromString(found.group()), found.group())))
+                : value;
+    }
+
+    private static Set<UUID> ids(List<HistoryEntry> entries, Predicate<String> keys) {
+        return entries.stream()
+                .flatMap(it -> Objects.requireNonNullElse(it.data(), Map.<String, Object>of()).entrySet().stream())
+                .filter(it -> keys.test(it.getKey()) && it.getValue() instanceof String)
+                .flatMap(it -> ids(String.valueOf(it.getValue())))
+                .collect(Collectors.toSet());
+    }
+
+    /** Those that stand in a text. */
+    public static Stream<UUID> ids(String text) {
+        return ID.matcher(text).results().map(MatchResult::group).map(UUID::fromString);
+    }
+
+    private Map<UUID, String> people(Set<UUID> ids) {
+        return ids.isEmpty()
+                ? Map.of()
+                : people.names(ids).entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue()
+                        .displayName()));
+    }
+}

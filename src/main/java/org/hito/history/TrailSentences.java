@@ -1,0 +1,269 @@
+package org.hito.history;
+
+import java.math.BigDecimal;
+import java.text.NumberFormat;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.hito.audit.HistoryEntry;
+import org.hito.council.item.ItemTitles;
+import org.hito.platform.Ids;
+import org.hito.platform.web.Amounts;
+import org.hito.platform.web.Moments;
+import org.hito.platform.web.Phrases;
+import org.hito.workflow.engine.Models;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Tells an entry of the trail in one sentence of the reader's language: {@code trail.<event>} with its data filled in. */
+@Component
+public class TrailSentences {
+
+    private static final Set<String> MONEY = Set.of(
+            "amount",
+            "cashAndKind",
+            "closingEstimate",
+            "executionEstimate",
+            "formulationCost",
+            "gained",
+            "left",
+            "moved",
+            "price",
+            "received",
+            "released",
+            "screeningCost",
+            "total",
+            "writtenOff",
+            "yearly");
+    private static final Set<String> MEASURED = Set.of("value", "baseline", "was", "quantity");
+    private static final int MOST_DECIMALS = 10;
+
+    /** Years, and what is counted one by one, are read without separators. */
+    private static final int LONG = 10_000;
+
+    private static final String REFUSED = "access.refused";
+
+    /** People of firms are on record by their user names, which are theirs alone: they are told by the name of their account. */
+    private static final String OF_PEOPLE = "identity.";
+
+    /** A file says in which form it was attached, where somebody filled in one. */
+    private static final String UPLOADED = "document.uploaded";
+
+    private static final String FORM = "form";
+
+    private static final String PERSON = "person";
+    private static final String OF_PAPER = "sha256";
+    private static final String OF_PAGE = "digest";
+
+    /** Keys of fingerprints of what was submitted: proof for who audits, noise for who reads what was done. */
+    static final Set<String> FINGERPRINTS = Set.of(OF_PAPER, OF_PAGE);
+
+    /** Sentences that have a brief form where this part of their data is not there, or not for their reader. */
+    private static final Map<String, String> BRIEF = Map.ofEntries(
+            Map.entry("actor.contribution-spent", "payee"),
+            Map.entry("business.commitment-kept", "was"),
+            Map.entry("business.commitment-partly-kept", "was"),
+            Map.entry("business.commitment-not-kept", "was"),
+            Map.entry("project.money-spent", "amount"),
+            Map.entry("project.spending-refused", "amount"),
+            Map.entry("project.scope-flagged", "flags"),
+            Map.entry(UPLOADED, "name"),
+            Map.entry("initiative.milestone-submitted", OF_PAPER),
+            Map.entry("initiative.operating", "since"),
+            Map.entry("project.before-council", OF_PAPER),
+            Map.entry("publication.submitted", OF_PAGE),
+            Map.entry("publication.published", OF_PAGE),
+            Map.entry("publication.withdrawn", OF_PAGE),
+            Map.entry("council.recusal-claimed", "holder"),
+            Map.entry("council.recusal-dismissed", "holder"),
+            Map.entry("council.recusal-of-director", "holder"),
+            Map.entry("council.recusal-upheld", "holder"),
+            Map.entry("council.seat-given", "holder"),
+            Map.entry("council.seat-taken", "holder"),
+            Map.entry("council.substitute-given", "substitute"),
+            Map.entry("council.substitute-taken", "substitute"),
+            Map.entry("council.session-joined", "person"),
+            Map.entry("council.session-left", "person"),
+            Map.entry("council.session-represented", "person"),
+            Map.entry("identity.sign-in-failed", "person"),
+            Map.entry("identity.sign-in-throttled", "person"));
+
+    /** Where the constants of a value have their texts, if that is not named after its key. */
+    private static final Map<String, String> TYPES = Map.ofEntries(
+            Map.entry("about", "business.asked"),
+            Map.entry("area", "NeedArea"),
+            Map.entry("chainLinks", "ChainLink"),
+            Map.entry("conditionsBy", "WaivedBy"),
+            Map.entry("consequence", "LapseConsequence"),
+            Map.entry("content", "Contentment"),
+            Map.entry("flagReasons", "reason.scope-of-direction"),
+            Map.entry("kind", "BodyKind"),
+            Map.entry("line", "ServiceLine"),
+            Map.entry("milestones", "Phase"),
+            Map.entry("mode", "AttendanceMode"),
+            Map.entry("post", "FirmPost"),
+            Map.entry("reasons", "reason.firm-eligibility"),
+            Map.entry("source", "NeedSource"),
+            Map.entry("standing", "Phase"),
+            Map.entry("standingBefore", "Phase"),
+            Map.entry("subject", "IndicatorSubject"),
+            Map.entry("thresholdOf", "ThresholdBase"));
+
+    /** What these are about is nothing to whoever does not see the project of which they tell. */
+    private static final List<String> OF_PROJECTS =
+            List.of("project.", "actor.contribution-", "council.opinion", "council.consultation-", "operation.goal-");
+
+    private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z_]+");
+    private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{64}");
+    private static final int SHOWN = 12;
+
+    private final Phrases phrases;
+    private final Models models;
+    private final Moments moments;
+    private final Amounts amounts;
+    private final ItemTitles titles;
+    private final RefusalWords refusals;
+    private final FormWords forms;
+    private final PathWords paths;
+    private final MessageSource messages;
+
+    TrailSentences(
+            Phrases phrases,
+            Models models,
+            Moments moments,
+            Amounts amounts,
+            ItemTitles titles,
+            RefusalWords refusals,
+            FormWords forms,
+            PathWords paths,
+            MessageSource messages) {
+        this.phrases = phrases;
+        this.models = models;
+        this.moments = moments;
+        this.amounts = amounts;
+        this.titles = titles;
+        this.refusals = refusals;
+        this.forms = forms;
+        this.paths = paths;
+        this.messages = messages;
+    }
+
+    /**
+     * @param actor the name of who acted, or null for the system
+     * @param about what a step was about, or null where that is clear: it has the same name in every project
+     * @param names of what the entry keeps by its id
+     */
+    String of(HistoryEntry entry, @Nullable String actor, @Nullable String about, Map<UUID, String> names) {
+        Map<String, @Nullable Object> data = entry.data() == null ? Map.of() : entry.data();
+        Map<String, String> told = new HashMap<>();
+        data.forEach((key, value) -> {
+            told.put(key, named(brief(inWords(key, value)), names));
+            if (value instanceof Map<?, ?> change && change.get("before") != null) {
+                told.put(key + ".before", inWords(key, change.get("before")));
+            }
+        });
+        if (data.get("process") instanceof String process && data.get("element") instanceof String element) {
+            String step = models.label(process, element, LocaleContextHolder.getLocale());
+            told.put("name", about == null ? step : step + ": " + about);
+        }
+        if (entry.event().equals(REFUSED)) {
+            told.put("detail", refusals.said(data));
+        }
+        if (data.get(TrailNames.PATH) instanceof String path) {
+            told.put(TrailNames.PATH, paths.said(path, names));
+        }
+        if (entry.event().startsWith(OF_PEOPLE)
+                && !told.getOrDefault(PERSON, "").isEmpty()) {
+            told.put("name", told.get(PERSON));
+        }
+        if (entry.event().equals(UPLOADED) && told.remove(FORM) != null) {
+            forms.title(String.valueOf(data.get(FORM))).ifPresent(it -> told.put(FORM, it));
+        }
+        told.put("actor", actor == null ? text("audit.process", "") : actor);
+        return phrases.say(key(entry, data, told), told).strip();
+    }
+
+    /** An id says nothing to a reader: who has no name any more is left out. */
+    private static String named(String words, Map<UUID, String> names) {
+        return Ids.find(words).map(it -> names.getOrDefault(it, "")).orElse(words);
+    }
+
+    /** The beginning of a fingerprint is enough to tell it from others; the whole one stands with the data. */
+    private static String brief(String words) {
+        return FINGERPRINT.matcher(words).matches() ? words.substring(0, SHOWN) + "…" : words;
+    }
+
+    /** What its reader may not see is told by a sentence without it. */
+    private static String key(HistoryEntry entry, Map<String, @Nullable Object> data, Map<String, String> told) {
+        if (data.containsKey(HistorySight.WITHHELD)) {
+            return "history.withheld";
+        }
+        if (entry.event().startsWith("council.choice-") && !data.containsKey("chosen")) {
+            return "trail.council.ballot-cast.secret";
+        }
+        if (data.isEmpty() && OF_PROJECTS.stream().anyMatch(entry.event()::startsWith)) {
+            return "trail.project.unseen";
+        }
+        String needed = BRIEF.get(entry.event());
+        if (needed != null && told.getOrDefault(needed, "").isEmpty()) {
+            return "trail." + entry.event() + ".brief";
+        }
+        if (entry.event().equals(UPLOADED) && told.containsKey(FORM)) {
+            return "trail." + UPLOADED + ".in-form";
+        }
+        if (entry.event().equals("council.round-adjourned") && data.get("session") != null) {
+            return "trail.council.round-adjourned.to-session";
+        }
+        boolean secret = entry.event().startsWith("council.ballot-") && !data.containsKey("vote");
+        return "trail." + entry.event() + (secret ? ".secret" : "");
+    }
+
+    /** A value as people read it: constants by their text, dates and money as everywhere else. */
+    public String inWords(String key, @Nullable Object value) {
+        if (value instanceof Map<?, ?> change && change.containsKey("after")) {
+            return inWords(key, change.get("after"));
+        }
+        if (value instanceof List<?> list) {
+            return list.stream().map(it -> inWords(key, it)).collect(Collectors.joining(", "));
+        }
+        if (value instanceof Number number && MONEY.contains(key)) {
+            return amounts.of(new BigDecimal(number.toString()));
+        }
+        if (value instanceof Number number && (MEASURED.contains(key) || isLong(number))) {
+            NumberFormat format = NumberFormat.getNumberInstance(LocaleContextHolder.getLocale());
+            format.setMaximumFractionDigits(MOST_DECIMALS);
+            return format.format(number);
+        }
+        String plain = value == null ? "" : String.valueOf(value);
+        if (key.equals("title")) {
+            return titles.say(plain);
+        }
+        // forms keep some answers as texts
+        if (plain.equals("true") || plain.equals("false")) {
+            return text(plain.equals("true") ? "form.yes" : "form.no", plain);
+        }
+        if (CONSTANT.matcher(plain).matches()) {
+            String type = key.substring(0, 1).toUpperCase(Locale.ROOT) + key.substring(1);
+            String otherwise = text(TYPES.getOrDefault(key, "status") + "." + plain, text("status." + plain, plain));
+            return text(type + "." + plain, otherwise);
+        }
+        return moments.said(plain);
+    }
+
+    private static boolean isLong(Number number) {
+        double size = Math.abs(number.doubleValue());
+        return size >= LONG || size != Math.rint(size);
+    }
+
+    private String text(String key, String otherwise) {
+        String found = messages.getMessage(key, null, otherwise, LocaleContextHolder.getLocale());
+        return found == null ? otherwise : found;
+    }
+}

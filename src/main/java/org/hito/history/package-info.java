@@ -1,0 +1,34 @@
+/**
+ * Presents the audit log to people: it turns entries into sentences and filters them by what the reader may see. It
+ * serves the history pages, their exports and the diagrams of running processes. It owns no tables.
+ */
+@ApplicationModule(
+        allowedDependencies = {
+            "annulment",
+            "audit",
+            "audit :: *",
+            "command",
+            "council",
+            "council :: *",
+            "document",
+            "document :: *",
+            "form",
+            "form :: *",
+            "identity",
+            "identity :: *",
+            "initiative",
+            "initiative :: document",
+            "platform",
+            "project",
+            "project :: *",
+            "workflow",
+            "workflow :: *"
+        })
+@ApiTag(ApiSubject.PORTFOLIO)
+@NullMarked
+package org.hito.history;
+
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
+import org.jspecify.annotations.NullMarked;
+import org.springframework.modulith.ApplicationModule;

@@ -1,0 +1,152 @@
+package org.hito.history.web;
+
+import java.time.LocalDate;
+import java.util.Objects;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Checkpoints;
+import org.hito.audit.History;
+import org.hito.council.body.Body;
+import org.hito.history.TrailDesk;
+import org.hito.history.TrailNames;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.format.annotation.DateTimeFormat;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The auditor's desk: all streams, who signed in, who was refused and who read what. */
+@Controller
+@RequestMapping("/audit")
+public class AuditPages {
+
+    /**
+     * @param kind what it is the history of, or null where its name says it
+     * @param path of the history behind it, or null
+     */
+    record Line(History.Head head, String name, @Nullable String kind, @Nullable String path) {}
+
+    private static final String INITIATIVE = "initiative:";
+    private static final String BODY = "body:";
+
+    private final TrailDesk desk;
+    private final TrailNames names;
+    private final EntryPages pages;
+    private final Checkpoints checkpoints;
+    private final CommunityCalendar calendar;
+    private final MessageSource messages;
+
+    AuditPages(
+            TrailDesk desk,
+            TrailNames names,
+            EntryPages pages,
+            Checkpoints checkpoints,
+            CommunityCalendar calendar,
+            MessageSource messages) {
+        this.messages = messages;
+        this.calendar = calendar;
+        this.checkpoints = checkpoints;
+        this.names = names;
+        this.pages = pages;
+        this.desk = desk;
+    }
+
+    @GetMapping
+    String streams(@RequestParam(required = false) @Nullable String after, Model model) {
+        model.addAttribute("streams", desk.streams(after, PageLimit.DEFAULT).map(this::line));
+        return "portfolio/audit";
+    }
+
+    private Line line(TrailDesk.Line it) {
+        String stream = it.head().stream();
+        String kind = text("portfolio.audit.about." + stream.replaceFirst(":.*", ""));
+        String name = it.name().equals(stream) ? text("portfolio.audit.stream." + stream) : it.name();
+        // what is gone has no name left
+        return new Line(it.head(), name == null ? Objects.requireNonNullElse(kind, stream) : name, kind, path(stream));
+    }
+
+    private @Nullable String text(String key) {
+        return messages.getMessage(key, null, null, LocaleContextHolder.getLocale());
+    }
+
+    /** Entries of the system stream, newest first: sign-ins, refusals, reads, people. */
+    @GetMapping("/system")
+    String system(
+            @RequestParam(required = false) @Nullable String kind,
+            @RequestParam(required = false) @Nullable String person,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
+        return entries(AuditStream.SYSTEM, kind, person, from, after, model);
+    }
+
+    /** Entries of a body, newest first: its seats, its rule, and what it decides about no initiative. */
+    @GetMapping("/bodies/{id}")
+    String body(
+            @PathVariable String id,
+            @RequestParam(required = false) @Nullable String kind,
+            @RequestParam(required = false) @Nullable String person,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
+        Body body = desk.body(Ids.of(id, "problem.body-not-found"));
+        model.addAttribute("body", body);
+        return entries(AuditStream.body(body.id()), kind, person, from, after, model);
+    }
+
+    private String entries(
+            AuditStream stream,
+            @Nullable String kind,
+            @Nullable String person,
+            @Nullable LocalDate from,
+            @Nullable String after,
+            Model model) {
+        var page = desk.entries(
+                new TrailDesk.Filter(stream, kind, person, from == null ? null : calendar.startOf(from), null),
+                after,
+                PageLimit.DEFAULT);
+        model.addAttribute("from", from);
+        model.addAttribute("alarms", checkpoints.alarms(stream));
+        model.addAttribute("kind", kind);
+        model.addAttribute("username", person);
+        model.addAttribute("kinds", desk.kinds(stream));
+        model.addAttribute("next", page.next());
+        model.addAttribute(
+                "lines",
+                page.items().stream().map(it -> HistoryLine.of(it, it.path())).toList());
+        return "portfolio/audit-system";
+    }
+
+    /** An entry of a history that has no page of its own. */
+    @GetMapping("/streams/{stream}/{seq}")
+    String entry(@PathVariable String stream, @PathVariable String seq, Model model) {
+        model.addAttribute("stream", names.ofStream(stream));
+        model.addAttribute("alarms", checkpoints.alarms(new AuditStream(stream)));
+        return pages.show(desk.entry(new AuditStream(stream), seq), "/audit/streams/" + stream, true, model);
+    }
+
+    private static @Nullable String path(String stream) {
+        if (stream.startsWith(INITIATIVE)) {
+            return "/initiatives/" + stream.substring(INITIATIVE.length()) + "/history";
+        }
+        if (stream.startsWith(BODY)) {
+            return "/audit/bodies/" + stream.substring(BODY.length());
+        }
+        if (stream.equals(AuditStream.MODELS.name())) {
+            return "/audit/search?kind=model";
+        }
+        return stream.equals(AuditStream.SYSTEM.name()) ? "/audit/system" : null;
+    }
+
+    /** Where an entry of any stream is read. */
+    public static String path(String stream, long seq) {
+        return (stream.startsWith(INITIATIVE) ? path(stream) : "/audit/streams/" + stream) + "/" + seq;
+    }
+}

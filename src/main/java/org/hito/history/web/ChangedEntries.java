@@ -1,0 +1,63 @@
+package org.hito.history.web;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.hito.audit.EntryCheck;
+import org.hito.audit.History.Place;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.TrailVerifier.Flaw;
+import org.hito.platform.past.Past;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Lets every page that tells entries say which of them are not as they were written, as {@code @changedEntries}. */
+@Component
+public class ChangedEntries {
+
+    private final EntryCheck check;
+    private final Past past;
+
+    ChangedEntries(EntryCheck check, Past past) {
+        this.check = check;
+        this.past = past;
+    }
+
+    /** What is wrong, by the line that tells it; also where a line tells several entries together. */
+    public Map<HistoryEntry, Flaw> among(Collection<HistoryLine> lines) {
+        Map<Place, Flaw> found =
+                flaws(lines.stream().flatMap(ChangedEntries::places).toList());
+        Map<HistoryEntry, Flaw> changed = new HashMap<>();
+        if (!found.isEmpty()) {
+            lines.forEach(line -> places(line)
+                    .flatMap(it -> Stream.ofNullable(found.get(it)))
+                    .findFirst()
+                    .ifPresent(it -> changed.put(line.entry(), it)));
+        }
+        return changed;
+    }
+
+    public @Nullable Flaw of(HistoryEntry entry) {
+        Place place = new Place(entry.stream(), entry.seq());
+        return flaws(List.of(place)).get(place);
+    }
+
+    /** Numbers of the entries that tell which values of this one were erased, and why. */
+    public List<Long> erasures(HistoryEntry entry) {
+        return past.now(() -> check.erasures(new Place(entry.stream(), entry.seq())));
+    }
+
+    /** An entry of then may have lost a value since: what tells of that is younger. */
+    Map<Place, Flaw> flaws(Collection<Place> places) {
+        return past.now(() -> check.flaws(places));
+    }
+
+    private static Stream<Place> places(HistoryLine line) {
+        String stream = line.entry().stream();
+        return Stream.concat(
+                        Stream.of(line.entry().seq()), line.others().stream().map(HistoryLine.Other::seq))
+                .map(it -> new Place(stream, it));
+    }
+}

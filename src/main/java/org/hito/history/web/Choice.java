@@ -1,0 +1,19 @@
+package org.hito.history.web;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.hito.audit.PeopleNames;
+
+/** Something to choose in a filter. */
+record Choice(UUID id, String name) {
+
+    /** People by name. */
+    static List<Choice> of(Map<UUID, PeopleNames.Name> people) {
+        return people.entrySet().stream()
+                .map(it -> new Choice(it.getKey(), it.getValue().displayName()))
+                .sorted(Comparator.comparing(Choice::name))
+                .toList();
+    }
+}

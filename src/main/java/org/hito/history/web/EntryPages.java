@@ -1,0 +1,69 @@
+package org.hito.history.web;
+
+import java.util.List;
+import java.util.Map;
+import org.hito.audit.History;
+import org.hito.audit.HistoryEntry;
+import org.hito.history.EntryReading;
+import org.hito.history.InitiativeHistory.Told;
+import org.hito.history.ModelInForce;
+import org.hito.history.ValueWords;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+import org.springframework.ui.Model;
+
+/** One entry of any history with all that was entered, in words. */
+@Component
+class EntryPages {
+
+    private final EntryReading reading;
+    private final ModelInForce inForce;
+    private final ValueWords words;
+    private final History history;
+
+    EntryPages(EntryReading reading, ModelInForce inForce, ValueWords words, History history) {
+        this.reading = reading;
+        this.inForce = inForce;
+        this.words = words;
+        this.history = history;
+    }
+
+    /**
+     * @param entries where those of the same history lie
+     * @param audited whether its reader checks the record: ids and fingerprints say nothing to anybody else
+     * @return name of the page
+     */
+    String show(Told told, String entries, boolean audited, Model model) {
+        Map<String, @Nullable Object> data = told.entry().data();
+        boolean form = told.entry().event().equals("task.submitted") && data != null && data.containsKey("data");
+        model.addAttribute("told", told);
+        model.addAttribute("entries", entries);
+        model.addAttribute("before", beside(told.entry(), -1));
+        model.addAttribute("after", beside(told.entry(), 1));
+        model.addAttribute("audited", audited);
+        String inForceThen = inForce.of(told.entry());
+        model.addAttribute("modelInForce", inForceThen);
+        model.addAttribute("modelName", inForceThen == null ? null : words.ofReference(inForceThen));
+        String reference = told.entry().reference();
+        model.addAttribute("referenceName", reference == null ? null : words.ofReference(reference));
+        model.addAttribute(
+                "line", HistoryLine.of(told, entries + "/" + told.entry().seq()));
+        model.addAttribute(
+                "values",
+                reading.lines(told.entry()).stream()
+                        .filter(it -> !it.technical() || audited)
+                        .toList());
+        model.addAttribute("form", form && data != null ? reading.form(String.valueOf(data.get("task"))) : List.of());
+        // an entry that lost its data outside Hito was not cut for its reader
+        model.addAttribute(
+                "cut",
+                told.entry().event().equals("task.submitted") && !form && data != null && data.containsKey("process"));
+        return "portfolio/history-entry";
+    }
+
+    /** Number of the entry so many places away, if there is one; who reads one of a history may read all of it. */
+    private @Nullable Long beside(HistoryEntry entry, int away) {
+        long seq = entry.seq() + away;
+        return history.at(List.of(new History.Place(entry.stream(), seq))).isEmpty() ? null : seq;
+    }
+}

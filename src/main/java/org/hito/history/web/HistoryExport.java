@@ -1,0 +1,124 @@
+package org.hito.history.web;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.hito.audit.ReadingTrail;
+import org.hito.history.EntryFacts;
+import org.hito.history.InitiativeHistory;
+import org.hito.history.InitiativeHistory.Told;
+import org.hito.initiative.InitiativeFrame;
+import org.hito.initiative.InitiativeFrames;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PageOf;
+import org.hito.platform.web.Csv;
+import org.hito.platform.web.ExpensiveExport;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The history as a file, as far as its reader sees it and with the filter of its page; page by page, so that its length does not matter.
+ * The first columns are for programs, those behind them have one fact each, in words.
+ */
+@Controller
+class HistoryExport {
+
+    private static final List<String> COLUMNS =
+            List.of("seq", "at", "who", "event", "summary", "reference", "evidence", "data", "hash");
+
+    private final InitiativeFrames frames;
+    private final InitiativeHistory history;
+    private final EntryFacts facts;
+    private final EntriesAsJson entries;
+    private final ReadingTrail reading;
+    private final JsonMapper json;
+    private final CommunityCalendar calendar;
+
+    HistoryExport(
+            InitiativeFrames frames,
+            InitiativeHistory history,
+            EntryFacts facts,
+            EntriesAsJson entries,
+            ReadingTrail reading,
+            JsonMapper json,
+            CommunityCalendar calendar) {
+        this.frames = frames;
+        this.history = history;
+        this.facts = facts;
+        this.entries = entries;
+        this.reading = reading;
+        this.json = json;
+        this.calendar = calendar;
+    }
+
+    @GetMapping("/initiatives/{id}/history.csv")
+    @ExpensiveExport
+    void csv(@PathVariable String id, AskedHistory asked, HttpServletResponse response) throws IOException {
+        InitiativeFrame frame = begin(id, asked, "csv", "text/csv", response);
+        PrintWriter out = response.getWriter();
+        out.write('\ufeff');
+        out.write(Csv.downloadLine(
+                Stream.concat(COLUMNS.stream(), facts.headings().stream()).toArray()));
+        each(frame, asked, page -> lines(page, out));
+    }
+
+    private void lines(List<Told> page, PrintWriter out) {
+        List<List<@Nullable Object>> told =
+                facts.of(page.stream().map(Told::entry).toList());
+        for (int n = 0; n < page.size(); n++) {
+            EntryJson entry = EntryJson.of(page.get(n), calendar);
+            List<@Nullable Object> cells = new ArrayList<>();
+            cells.add(entry.seq());
+            cells.add(entry.at());
+            cells.add(entry.actor().username());
+            cells.add(entry.event());
+            cells.add(entry.summary());
+            cells.add(entry.reference());
+            cells.add(String.join(" ", entry.evidence().values()));
+            cells.add(json.writeValueAsString(entry.data()));
+            cells.add(entry.hash());
+            cells.addAll(told.get(n));
+            out.write(Csv.downloadLine(cells.toArray()));
+        }
+    }
+
+    @GetMapping("/initiatives/{id}/history.json")
+    @ExpensiveExport
+    void json(@PathVariable String id, AskedHistory asked, HttpServletResponse response) throws IOException {
+        InitiativeFrame frame = begin(id, asked, "json", "application/json", response);
+        entries.write(PageOf.all(next -> page(frame, asked, next)), response.getWriter());
+    }
+
+    private InitiativeFrame begin(
+            String id, AskedHistory asked, String format, String type, HttpServletResponse response) {
+        InitiativeFrame frame = frames.of(Ids.ofInitiative(id));
+        reading.exported(frame.path() + "/history" + asked.query(), format);
+        response.setContentType(type);
+        response.setCharacterEncoding(StandardCharsets.UTF_8);
+        response.setHeader("Content-Disposition", "attachment; filename=\"" + frame.reference() + "." + format + "\"");
+        return frame;
+    }
+
+    private void each(InitiativeFrame frame, AskedHistory asked, Consumer<List<Told>> write) {
+        String next = null;
+        do {
+            PageOf<Told> page = page(frame, asked, next);
+            write.accept(page.items());
+            next = page.next();
+        } while (next != null);
+    }
+
+    private PageOf<Told> page(InitiativeFrame frame, AskedHistory asked, @Nullable String next) {
+        return history.page(frame.id(), asked.filter(calendar, false), next, PageLimit.MAX);
+    }
+}

@@ -1,0 +1,95 @@
+package org.hito.history.web;
+
+import java.util.List;
+import org.hito.audit.AuditStream;
+import org.hito.audit.Checkpoints;
+import org.hito.audit.TrailAlarm;
+import org.hito.history.InitiativeHistory;
+import org.hito.history.InitiativeHistory.Filter;
+import org.hito.initiative.InitiativeAccess.Sight;
+import org.hito.initiative.InitiativeFrame;
+import org.hito.initiative.InitiativeFrames;
+import org.hito.initiative.Phase;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.Ids;
+import org.hito.platform.PageLimit;
+import org.hito.platform.web.ListExport;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** The history of an initiative as a timeline, newest first, and each of its entries. */
+@Controller
+@RequestMapping("/initiatives/{id}/history")
+class HistoryPages {
+
+    private final InitiativeFrames frames;
+    private final InitiativeHistory history;
+    private final EntryPages pages;
+    private final Checkpoints checkpoints;
+    private final FoldedHistory folded;
+    private final CommunityCalendar calendar;
+
+    HistoryPages(
+            InitiativeFrames frames,
+            InitiativeHistory history,
+            EntryPages pages,
+            Checkpoints checkpoints,
+            FoldedHistory folded,
+            CommunityCalendar calendar) {
+        this.frames = frames;
+        this.history = history;
+        this.pages = pages;
+        this.checkpoints = checkpoints;
+        this.folded = folded;
+        this.calendar = calendar;
+    }
+
+    @GetMapping
+    String history(
+            @PathVariable String id,
+            AskedHistory asked,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
+        InitiativeFrame frame = frames.of(Ids.ofInitiative(id));
+        Filter filter = asked.filter(calendar, true);
+        var page = history.page(frame.id(), filter, after, PageLimit.DEFAULT);
+        model.addAttribute("initiative", frame);
+        model.addAttribute("alarms", alarms(frame));
+        model.addAttribute("filter", filter);
+        model.addAttribute("filtered", asked.filtered());
+        model.addAttribute("person", asked.person());
+        model.addAttribute("since", asked.since());
+        model.addAttribute("query", asked.query());
+        model.addAttribute("kinds", history.kinds(frame.id()));
+        model.addAttribute("people", Choice.of(history.people(frame.id())));
+        model.addAttribute("phases", Phase.values());
+        model.addAttribute("next", page.next());
+        model.addAttribute("lines", folded.lines(page.items(), it -> frame.path() + "/history/" + it.seq()));
+        ListExport.offer(model, "history", next -> history.page(frame.id(), filter, next, PageLimit.MAX)
+                        .map(it -> HistoryLine.of(it, it.path())))
+                .column("number", it -> it.entry().seq())
+                .column("date", it -> it.at())
+                .column("person", it -> it.who())
+                .column("description", it -> it.text());
+        return "portfolio/history";
+    }
+
+    @GetMapping("/{seq}")
+    String entry(@PathVariable String id, @PathVariable String seq, Model model) {
+        InitiativeFrame frame = frames.of(Ids.ofInitiative(id));
+        model.addAttribute("initiative", frame);
+        model.addAttribute("alarms", alarms(frame));
+        return pages.show(
+                history.entry(frame.id(), seq), frame.path() + "/history", frame.sight() == Sight.AUDIT, model);
+    }
+
+    /** Whoever reads what was changed outside Hito is told so on the same page. */
+    private List<TrailAlarm> alarms(InitiativeFrame frame) {
+        return checkpoints.alarms(AuditStream.initiative(frame.id()));
+    }
+}

@@ -1,0 +1,75 @@
+package org.hito.history.web;
+
+import java.time.LocalDate;
+import java.util.UUID;
+import org.hito.history.LatelyDone;
+import org.hito.history.LatelyDone.Asked;
+import org.hito.history.LatelyDone.Done;
+import org.hito.initiative.InitiativeChoice;
+import org.hito.platform.CommunityCalendar;
+import org.hito.platform.PageOf;
+import org.hito.platform.web.ListExport;
+import org.jspecify.annotations.Nullable;
+import org.springframework.format.annotation.DateTimeFormat;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** What a team did, across its initiatives: by person, initiative and days. */
+@Controller
+class LatelyPage {
+
+    private static final int DAYS = 7;
+
+    private final LatelyDone lately;
+    private final CommunityCalendar calendar;
+
+    LatelyPage(LatelyDone lately, CommunityCalendar calendar) {
+        this.lately = lately;
+        this.calendar = calendar;
+    }
+
+    /** A line of the page, and of which initiative it tells. */
+    record Told(HistoryLine line, String initiative) {
+
+        static Told of(Done it) {
+            String path = "/initiatives/" + it.initiative() + "/history/"
+                    + it.told().entry().seq();
+            return new Told(HistoryLine.of(it.told(), path), it.name());
+        }
+    }
+
+    @GetMapping("/lately")
+    String lately(
+            @RequestParam(required = false) @Nullable UUID initiative,
+            @RequestParam(required = false) @Nullable UUID person,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
+            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to,
+            @RequestParam(required = false) @Nullable String called,
+            @RequestParam(required = false) @Nullable String after,
+            Model model) {
+        LocalDate last = to == null ? calendar.today() : to;
+        Asked asked = new Asked(initiative, person, from == null ? last.minusDays(DAYS) : from, last);
+        InitiativeChoice among = lately.initiatives(initiative, called);
+        PageOf<Done> page = lately.page(asked, after);
+        model.addAttribute("asked", asked);
+        model.addAttribute(
+                "filtered",
+                initiative != null
+                        || person != null
+                        || from != null
+                        || to != null
+                        || called != null && !called.isBlank());
+        model.addAttribute("initiatives", among);
+        model.addAttribute("people", Choice.of(lately.people(among)));
+        model.addAttribute("lines", page.items().stream().map(Told::of).toList());
+        model.addAttribute("next", page.next());
+        ListExport.offer(model, "history", next -> lately.page(asked, next).map(Told::of))
+                .column("date", it -> it.line().at())
+                .column("initiative", it -> it.initiative())
+                .column("person", it -> it.line().who())
+                .column("description", it -> it.line().text());
+        return "portfolio/lately";
+    }
+}

@@ -1,0 +1,47 @@
+package org.hito.history.web;
+
+import io.swagger.v3.oas.annotations.Operation;
+import java.util.UUID;
+import org.hito.annulment.Annulment;
+import org.hito.annulment.AnyRecord;
+import org.hito.annulment.AnyRecords;
+import org.hito.command.Target;
+import org.hito.history.RecordDetails;
+import org.hito.platform.web.ApiSubject;
+import org.hito.platform.web.ApiTag;
+import org.jspecify.annotations.Nullable;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/** Reads a record of any type that can be annulled. The events about corrections and annulments link here. */
+@RestController
+@ApiTag(ApiSubject.CORRECTIONS)
+class RecordApi {
+
+    /**
+     * @param page the page that shows the record
+     * @param annulment null while the record counts
+     */
+    record AnyRecordJson(String type, UUID id, String title, String page, @Nullable Annulment annulment) {}
+
+    private final AnyRecords records;
+    private final RecordDetails details;
+
+    RecordApi(AnyRecords records, RecordDetails details) {
+        this.records = records;
+        this.details = details;
+    }
+
+    @GetMapping("/api/records/{type}/{id}")
+    @Operation(operationId = "readRecord", summary = "Read the title of a record, and its annulment if it has one")
+    AnyRecordJson one(@PathVariable String type, @PathVariable String id) {
+        AnyRecord record = records.find(Target.NONE.with("type", type).with("id", id));
+        return new AnyRecordJson(
+                type,
+                record.id(),
+                record.title(),
+                record.page(),
+                details.annulment(record).orElse(null));
+    }
+}

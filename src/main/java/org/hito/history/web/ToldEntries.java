@@ -1,0 +1,126 @@
+package org.hito.history.web;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import org.hito.audit.AuditStream;
+import org.hito.audit.History;
+import org.hito.audit.HistoryEntry;
+import org.hito.audit.HistorySearch;
+import org.hito.audit.HistorySearch.Sought;
+import org.hito.history.InitiativeHistory;
+import org.hito.history.InitiativeHistory.Told;
+import org.hito.history.TrailNames;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.platform.Cursor;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.NotFound;
+import org.hito.platform.PageLimit;
+import org.hito.platform.PastMoment;
+import org.hito.platform.web.Moments;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Lets pages that name an entry by its place say what it tells, as {@code @toldEntries}. */
+@Component
+public class ToldEntries {
+
+    private static final String INITIATIVE = "initiative:";
+    private static final Pattern PLACE = Pattern.compile("[^/]+/[0-9]{1,18}");
+
+    /**
+     * @param words its sentence, or where and when it was written for who may not read it
+     * @param path of its page, or null for who may not read it
+     */
+    public record Line(String words, @Nullable String path) {}
+
+    private final History entries;
+    private final HistorySearch search;
+    private final InitiativeHistory history;
+    private final TrailNames names;
+    private final People people;
+    private final Moments moments;
+    private final MessageSource messages;
+
+    ToldEntries(
+            History entries,
+            HistorySearch search,
+            InitiativeHistory history,
+            TrailNames names,
+            People people,
+            Moments moments,
+            MessageSource messages) {
+        this.entries = entries;
+        this.search = search;
+        this.history = history;
+        this.names = names;
+        this.people = people;
+        this.moments = moments;
+        this.messages = messages;
+    }
+
+    /** @param place stream and number: {@code system/12}; null where there is no such entry, as in what somebody typed */
+    public @Nullable Line of(String place) {
+        if (!PLACE.matcher(place).matches()) {
+            return null;
+        }
+        int slash = place.lastIndexOf('/');
+        AuditStream stream = new AuditStream(place.substring(0, slash));
+        HistoryEntry entry = entries.entry(stream, Long.parseLong(place.substring(slash + 1)))
+                .orElse(null);
+        if (entry == null) {
+            return null;
+        }
+        Told told = told(entry);
+        return told == null ? new Line(place(entry), null) : new Line(told.sentence(), told.path());
+    }
+
+    /** @param place in its history, in words */
+    public record Placed(String words, String path, String place) {}
+
+    /** What the trail tells of a thing, oldest first; for auditors, who read all of it. */
+    public List<Placed> about(UUID thing, String kind) {
+        if (!people.current().has(Role.AUDITOR)) {
+            return List.of();
+        }
+        Sought sought = new Sought(List.of(), null, Set.of(thing), Set.of(kind), Set.of(), null, null);
+        Instant then = PastMoment.read();
+        // a day of the past is only read: its entries come as the page behind that moment
+        String after = then == null ? null : Cursor.of(then, "", 0L).encoded();
+        List<Placed> found =
+                new ArrayList<>(search.page(sought, after, PageLimit.MAX).with(history::told).items().stream()
+                        .map(it -> new Placed(it.sentence(), it.path(), place(it.entry())))
+                        .toList());
+        Collections.reverse(found);
+        return found;
+    }
+
+    private String place(HistoryEntry entry) {
+        return messages.getMessage(
+                "finding.entry.place",
+                new Object[] {String.valueOf(entry.seq()), names.ofStream(entry.stream()), moments.moment(entry.at())},
+                LocaleContextHolder.getLocale());
+    }
+
+    /** As far as the reader sees the history that it is of. */
+    private @Nullable Told told(HistoryEntry entry) {
+        if (people.current().has(Role.AUDITOR)) {
+            return history.told(List.of(entry)).get(0);
+        }
+        try {
+            return entry.stream().startsWith(INITIATIVE)
+                    ? history.entry(
+                            UUID.fromString(entry.stream().substring(INITIATIVE.length())), String.valueOf(entry.seq()))
+                    : null;
+        } catch (NotFound | NotAllowed notTheirs) {
+            return null;
+        }
+    }
+}

@@ -1,9 +1,0 @@
-package org.hito.identity.invitation;
-
-/** What a column of a list of people can hold. */
-public enum PeopleColumn {
-    NAME,
-    SURNAME,
-    EMAIL,
-    ROLES
-}

@@ -1,0 +1,40 @@
+package org.hito.initiative.document;
+
+import java.util.List;
+import org.hito.annulment.Annulments;
+import org.hito.audit.record.PublishedEvents;
+import org.hito.audit.record.ReadRule;
+import org.hito.audit.record.RecordDeclaration;
+import org.hito.audit.record.RecordType;
+import org.hito.audit.record.TrailedRows;
+import org.springframework.stereotype.Component;
+
+/** Declares the withdrawals of files. The reason for one may describe the file, so only the team reads it. */
+@Component
+class DocumentWithdrawalRecords implements RecordDeclaration {
+
+    private static final String DOCUMENT = "document";
+
+    private final TrailedRows trailed;
+
+    DocumentWithdrawalRecords(TrailedRows trailed) {
+        this.trailed = trailed;
+    }
+
+    @Override
+    public List<RecordType<?>> recordTypes() {
+        String event = DocumentWithdrawal.WITHDRAWN;
+        return List.of(RecordType.withoutTable("file-withdrawal")
+                .readableBy(ReadRule.TEAM)
+                .events(event)
+                .with(PublishedEvents.of(DOCUMENT, "/documents/{document}", DOCUMENT)
+                        .on("withdrawn", event))
+                .comparedBy(() -> List.of(Annulments.comparison(
+                        trailed,
+                        DocumentWithdrawal.TYPE,
+                        event,
+                        "/documents/{id}/details",
+                        DOCUMENT,
+                        "SELECT id, id AS page FROM document"))));
+    }
+}

@@ -1,0 +1,143 @@
+package org.hito.initiative.document;
+
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.hito.document.DocumentView;
+import org.hito.document.Documents;
+import org.hito.document.FileChanged;
+import org.hito.document.FileDownload;
+import org.hito.document.FrozenFiles;
+import org.hito.document.SealedFiles;
+import org.hito.identity.People;
+import org.hito.identity.Role;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.TeamAccess;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.NotFound;
+import org.hito.platform.database.StoredBytes;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Hands out an evidence file to those whom a module grants it, and who see its initiative and whom no rule keeps from it. */
+@Component
+public class ReadDocument {
+
+    private final Documents documents;
+    private final InitiativeAccess access;
+    private final ObjectProvider<DocumentReadRule> rules;
+    private final ObjectProvider<ReadGrant> grants;
+    private final SealedFiles sealed;
+    private final JdbcClient jdbc;
+    private final TeamAccess team;
+    private final ObjectProvider<FrozenFiles> frozen;
+    private final People people;
+    private final Clock clock;
+
+    ReadDocument(
+            Documents documents,
+            InitiativeAccess access,
+            ObjectProvider<DocumentReadRule> rules,
+            ObjectProvider<ReadGrant> grants,
+            SealedFiles sealed,
+            JdbcClient jdbc,
+            TeamAccess team,
+            ObjectProvider<FrozenFiles> frozen,
+            People people,
+            Clock clock) {
+        this.documents = documents;
+        this.access = access;
+        this.rules = rules;
+        this.grants = grants;
+        this.sealed = sealed;
+        this.jdbc = jdbc;
+        this.team = team;
+        this.frozen = frozen;
+        this.people = people;
+        this.clock = clock;
+    }
+
+    /** The document, if the acting person may read it. */
+    @Transactional(readOnly = true)
+    public DocumentView view(String id) {
+        DocumentView document = documents.find(id).orElseThrow(() -> new NotFound("problem.document-not-found"));
+        requireRead(document);
+        return document;
+    }
+
+    /** The document, if it exists and the current user may read it. Its name follows the rule of its content. */
+    public Optional<DocumentView> find(String id) {
+        return documents.find(id).filter(it -> team.readsConfidential(it.initiative()) || mayRead(it));
+    }
+
+    public boolean mayRead(DocumentView document) {
+        try {
+            requireRead(document);
+            return true;
+        } catch (NotAllowed | NotFound denied) {
+            return false;
+        }
+    }
+
+    /** The document, if the current user may see it in a list. That includes a withdrawn file, without its name. */
+    public DocumentView listed(String id) {
+        DocumentView document = documents.find(id).orElseThrow(() -> new NotFound("problem.document-not-found"));
+        requireSee(document);
+        return document;
+    }
+
+    /** Whether a frozen dossier or decision contains the file. One that was frozen after the withdrawal does not. */
+    public boolean isFrozen(DocumentView document) {
+        Instant until = Objects.requireNonNullElseGet(document.withdrawnAt(), clock::instant);
+        return frozen.stream().anyMatch(it -> it.contain(document, until));
+    }
+
+    /** The name under which the file was uploaded, even if it is withdrawn. Only for those who may open it. */
+    public String uploadedName(DocumentView document) {
+        return documents.uploadedName(document);
+    }
+
+    private void requireRead(DocumentView document) {
+        requireSee(document);
+        if (document.withdrawn() && !people.current().has(Role.AUDITOR) && !isFrozen(document)) {
+            throw new NotFound("problem.document-withdrawn");
+        }
+    }
+
+    private void requireSee(DocumentView document) {
+        if (grants.stream().anyMatch(it -> it.mayRead(document))) {
+            return;
+        }
+        Initiative initiative = access.visible(document.initiative());
+        InitiativeAccess.Sight sight = access.sight(initiative);
+        rules.forEach(it -> it.check(document, sight));
+    }
+
+    /** The stored content with the hash that the audit log recorded for it. */
+    public FileDownload download(DocumentView document) {
+        return new FileDownload(
+                uploadedName(document), document.mediaType(), sealed.recordedHash(document), stored(document.id()));
+    }
+
+    /** Streams what was uploaded; {@link FileChanged} if the stored content no longer matches the audit log. */
+    public void send(DocumentView document, HttpServletResponse response) throws IOException {
+        try {
+            download(document).send(response);
+        } catch (FileChanged changed) {
+            sealed.tellChanged(document);
+            throw changed;
+        }
+    }
+
+    /** The stored content, changed or not: for a proof, whose reader compares it with the audit log. */
+    public StoredBytes stored(UUID document) {
+        return StoredBytes.of(jdbc, "document", document);
+    }
+}

@@ -1,0 +1,65 @@
+package org.hito.initiative.document;
+
+import java.util.UUID;
+import org.hito.document.DocumentStore;
+import org.hito.document.DocumentView;
+import org.hito.initiative.Initiative;
+import org.hito.initiative.InitiativeAccess;
+import org.hito.initiative.Initiatives;
+import org.hito.platform.NotAllowed;
+import org.hito.platform.StateMoved;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.core.io.ByteArrayResource;
+import org.springframework.core.io.InputStreamSource;
+import org.springframework.stereotype.Component;
+import org.springframework.transaction.annotation.Transactional;
+
+/** Stores an evidence file of an initiative: its team may, and whoever holds a task in it. The same file twice is two. */
+@Component
+public class UploadDocument {
+
+    private final Initiatives initiatives;
+    private final InitiativeAccess access;
+    private final ObjectProvider<UploadRight> rights;
+    private final DocumentStore store;
+
+    UploadDocument(
+            Initiatives initiatives, InitiativeAccess access, ObjectProvider<UploadRight> rights, DocumentStore store) {
+        this.initiatives = initiatives;
+        this.access = access;
+        this.rights = rights;
+        this.store = store;
+    }
+
+    /** For a file that is already in memory. */
+    @Transactional
+    public DocumentView execute(UUID initiativeId, String fileName, byte[] content) {
+        return execute(initiativeId, fileName, content, null);
+    }
+
+    /** For a file that is already in memory and is attached in a form. */
+    @Transactional
+    public DocumentView execute(UUID initiativeId, String fileName, byte[] content, @Nullable String form) {
+        return stream(initiativeId, fileName, new ByteArrayResource(content), form);
+    }
+
+    /**
+     * Stores a file without loading it into memory.
+     *
+     * @param form in which it was attached, with its version: the history shows it, even if the form is rejected afterwards
+     */
+    @Transactional
+    public DocumentView stream(UUID initiativeId, String fileName, InputStreamSource content, @Nullable String form) {
+        // Members of a working group hold tasks in an initiative of which they see their projects only.
+        boolean holdsTask = rights.stream().anyMatch(it -> it.mayUpload(initiativeId));
+        Initiative initiative = holdsTask ? initiatives.get(initiativeId) : access.visible(initiativeId);
+        if (!holdsTask && access.sight(initiative) != InitiativeAccess.Sight.TEAM) {
+            throw new NotAllowed("problem.upload-not-allowed");
+        }
+        if (!initiative.status().open()) {
+            throw new StateMoved("problem.initiative-is.CLOSED");
+        }
+        return store.add(initiativeId, fileName, content, form);
+    }
+}
