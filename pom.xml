@@ -12,7 +12,7 @@
 
   <groupId>org.hito</groupId>
   <artifactId>hito</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.4.0</version>
   <name>Hito</name>
   <description>Takes a regional cluster initiative from first idea to running organisation.</description>
   <licenses>
