@@ -1,4 +1,4 @@
-package org.hito.identity.invitation;
+package org.hito.admin.invitation;
 
 import java.util.List;
 import org.hito.audit.record.Aspect;
