@@ -1,6 +1,7 @@
 package org.hito.dashboard.web;
 
 import org.hito.dashboard.status.Health;
+import org.hito.initiative.InitiativeFilterParams;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.InitiativeList.Filter;
 import org.hito.initiative.InitiativeStatus;
@@ -28,15 +29,11 @@ class InitiativesPage {
 
     @GetMapping("/initiatives")
     String initiatives(
-            @RequestParam(required = false) @Nullable String q,
-            @RequestParam(required = false) @Nullable InitiativeStatus status,
-            @RequestParam(required = false) @Nullable Phase phase,
-            @RequestParam(defaultValue = "false") boolean late,
-            @RequestParam(defaultValue = "false") boolean mine,
+            InitiativeFilterParams filterParams,
             @RequestParam(defaultValue = "false") boolean annulled,
             @RequestParam(required = false) @Nullable String after,
             Model model) {
-        Filter filter = new Filter(status, phase, q, late, mine).onlyAnnulled(annulled);
+        Filter filter = filterParams.toFilter().onlyAnnulled(annulled);
         PageOf<InitiativeList.Row> page = list.page(filter, after, PageLimit.DEFAULT);
         model.addAttribute("filter", filter);
         model.addAttribute("filtered", !filter.equals(Filter.ALL));

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.hito.dashboard.cockpit.Cockpit;
 import org.hito.dashboard.cockpit.Cockpit.Line;
+import org.hito.initiative.InitiativeFilterParams;
 import org.hito.initiative.InitiativeList.Filter;
 import org.hito.initiative.InitiativeStatus;
 import org.hito.initiative.Phase;
@@ -41,14 +42,10 @@ class CockpitPage {
 
     @GetMapping("/cockpit")
     String cockpit(
-            @RequestParam(required = false) @Nullable String q,
-            @RequestParam(required = false) @Nullable InitiativeStatus status,
-            @RequestParam(required = false) @Nullable Phase phase,
-            @RequestParam(defaultValue = "false") boolean late,
-            @RequestParam(defaultValue = "false") boolean mine,
+            InitiativeFilterParams filterParams,
             @RequestParam(required = false) @Nullable String after,
             Model model) {
-        Filter filter = new Filter(status, phase, q, late, mine);
+        Filter filter = filterParams.toFilter();
         PageOf<Line> page = cockpit.page(filter, after, PageLimit.DEFAULT, WAITING);
         List<Line> lines = page.items().stream().sorted(LATEST_FIRST).toList();
         TimeAxis axis = new TimeAxis(Way.days(lines, calendar), calendar.today());

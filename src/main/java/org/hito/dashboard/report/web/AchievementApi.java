@@ -1,18 +1,12 @@
 package org.hito.dashboard.report.web;
 
 import io.swagger.v3.oas.annotations.Operation;
-import java.time.LocalDate;
 import org.hito.dashboard.report.AchievementLoader;
 import org.hito.dashboard.report.ReportAchievements;
-import org.hito.dashboard.report.ReportPeriod;
-import org.hito.initiative.InitiativeList.Filter;
-import org.hito.initiative.InitiativeStatus;
-import org.hito.initiative.Phase;
+import org.hito.initiative.InitiativeFilterParams;
 import org.hito.platform.CommunityCalendar;
-import org.jspecify.annotations.Nullable;
-import org.springframework.format.annotation.DateTimeFormat;
+import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** The report's achievements as JSON. */
@@ -36,18 +30,8 @@ class AchievementApi {
             summary = "Read the sales, joint purchases, firms served and business base of a period",
             description = PERIOD)
     ReportAchievements achievements(
-            @RequestParam(required = false) @Nullable String q,
-            @RequestParam(required = false) @Nullable InitiativeStatus status,
-            @RequestParam(required = false) @Nullable Phase phase,
-            @RequestParam(defaultValue = "false") boolean late,
-            @RequestParam(defaultValue = "false") boolean mine,
-            @RequestParam(required = false) @Nullable String period,
-            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
-                    LocalDate periodFrom,
-            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
-                    LocalDate periodTo) {
-        return achievements.of(
-                new Filter(status, phase, q, late, mine),
-                ReportPeriod.of(period, periodFrom, periodTo, calendar.today()));
+            @ParameterObject InitiativeFilterParams filterParams,
+            @ParameterObject ReportPeriodParams periodParams) {
+        return achievements.of(filterParams.toFilter(), periodParams.toPeriod(calendar.today()));
     }
 }

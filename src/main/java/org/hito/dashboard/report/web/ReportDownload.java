@@ -17,22 +17,21 @@ import org.hito.dashboard.report.ReportPaper;
 import org.hito.dashboard.report.ReportPeriod;
 import org.hito.dashboard.report.ReportProgress;
 import org.hito.dashboard.report.ReportWorkbook;
+import org.hito.initiative.InitiativeFilterParams;
 import org.hito.initiative.InitiativeList.Filter;
-import org.hito.initiative.InitiativeStatus;
-import org.hito.initiative.Phase;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.web.ExpensiveExport;
 import org.hito.platform.web.Moments;
 import org.hito.platform.web.XlsxSheet;
 import org.jspecify.annotations.Nullable;
+import org.springdoc.core.annotations.ParameterObject;
 import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.http.ContentDisposition;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
-import org.springframework.util.StringUtils;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
@@ -83,29 +82,22 @@ class ReportDownload {
             })
     ResponseEntity<byte[]> report(
             @RequestParam(defaultValue = "pdf") String format,
-            @RequestParam(required = false) @Nullable String q,
-            @RequestParam(required = false) @Nullable InitiativeStatus status,
-            @RequestParam(required = false) @Nullable Phase phase,
-            @RequestParam(defaultValue = "false") boolean late,
-            @RequestParam(defaultValue = "false") boolean mine,
+            @ParameterObject InitiativeFilterParams filterParams,
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
             @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate to,
-            @RequestParam(required = false) @Nullable String period,
-            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
-                    LocalDate periodFrom,
-            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate periodTo)
+            @ParameterObject ReportPeriodParams periodParams)
             throws IOException {
         if (!format.equals("pdf") && !format.equals("xlsx")) {
             throw new BadInput("problem.bad-choice", "format", "pdf, xlsx");
         }
-        ReportPeriod covered = ReportPeriod.of(period, periodFrom, periodTo, calendar.today());
-        boolean chosen = StringUtils.hasText(period) || periodFrom != null;
+        ReportPeriod covered = periodParams.toPeriod(calendar.today());
         LocalDate last = Objects.requireNonNullElse(to, covered.to());
-        LocalDate first = Objects.requireNonNullElseGet(from, () -> chosen ? covered.from() : last.minusMonths(1));
+        LocalDate first =
+                Objects.requireNonNullElseGet(from, () -> periodParams.chosen() ? covered.from() : last.minusMonths(1));
         if (first.isAfter(last)) {
             throw new BadInput("problem.days-backwards", moments.day(first), moments.day(last));
         }
-        Filter filter = new Filter(status, phase, q, late, mine);
+        Filter filter = filterParams.toFilter();
         boolean pdf = format.equals("pdf");
         Report content = gather.of(filter, covered, new ReportPeriod("", first, last));
         List<GoalProgress> goals = goalReport.of(content.chapters().stream()

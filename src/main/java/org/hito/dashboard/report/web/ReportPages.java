@@ -3,15 +3,12 @@ package org.hito.dashboard.report.web;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.hito.dashboard.report.ReportProgress;
+import org.hito.initiative.InitiativeFilterParams;
 import org.hito.initiative.InitiativeList;
 import org.hito.initiative.InitiativeList.Filter;
-import org.hito.initiative.InitiativeStatus;
-import org.hito.initiative.Phase;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 
 /** Leads to the report at once where it is short, and else by a page that tells how far it is. */
 @Controller
@@ -31,17 +28,13 @@ class ReportPages {
     /** Takes what {@link ReportDownload} takes, and hands it on as it came. */
     @GetMapping("/cockpit/report/making")
     String make(
-            @RequestParam(required = false) @Nullable String q,
-            @RequestParam(required = false) @Nullable InitiativeStatus status,
-            @RequestParam(required = false) @Nullable Phase phase,
-            @RequestParam(defaultValue = "false") boolean late,
-            @RequestParam(defaultValue = "false") boolean mine,
+            InitiativeFilterParams filterParams,
             HttpServletRequest request,
             HttpServletResponse response,
             Model model) {
         String query = request.getQueryString() == null ? "" : "?" + request.getQueryString();
         String report = request.getContextPath() + "/cockpit/report" + query;
-        Filter filter = new Filter(status, phase, q, late, mine);
+        Filter filter = filterParams.toFilter();
         if (initiatives.page(filter, null, FEW).next() == null) {
             response.setHeader("Location", report);
             response.setStatus(HttpServletResponse.SC_SEE_OTHER);

@@ -1,7 +1,6 @@
 package org.hito.dashboard.report.web;
 
 import jakarta.servlet.http.HttpServletResponse;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -14,19 +13,15 @@ import org.hito.dashboard.report.IndicatorFigures;
 import org.hito.dashboard.report.PeriodChoices;
 import org.hito.dashboard.report.ReportAchievements;
 import org.hito.dashboard.report.ReportPeriod;
+import org.hito.initiative.InitiativeFilterParams;
 import org.hito.initiative.InitiativeList.Filter;
-import org.hito.initiative.InitiativeStatus;
-import org.hito.initiative.Phase;
 import org.hito.operation.commentary.ReportComments;
 import org.hito.platform.BadInput;
 import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
-import org.jspecify.annotations.Nullable;
-import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
-import org.springframework.web.bind.annotation.RequestParam;
 
 /** The Reports page: the executive summary of the initiatives that the user may read, and the downloads. */
 @Controller
@@ -66,21 +61,14 @@ class SummaryPage {
 
     @GetMapping("/reports")
     String summary(
-            @RequestParam(required = false) @Nullable String q,
-            @RequestParam(required = false) @Nullable InitiativeStatus status,
-            @RequestParam(required = false) @Nullable Phase phase,
-            @RequestParam(defaultValue = "false") boolean late,
-            @RequestParam(defaultValue = "false") boolean mine,
-            @RequestParam(required = false) @Nullable String period,
-            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable
-                    LocalDate periodFrom,
-            @RequestParam(required = false) @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate periodTo,
+            InitiativeFilterParams filterParams,
+            ReportPeriodParams periodParams,
             HttpServletResponse response,
             Model model) {
-        Filter filter = new Filter(status, phase, q, late, mine);
+        Filter filter = filterParams.toFilter();
         ReportPeriod covered;
         try {
-            covered = ReportPeriod.of(period, periodFrom, periodTo, calendar.today());
+            covered = periodParams.toPeriod(calendar.today());
         } catch (BadInput invalid) {
             response.setStatus(invalid.status().value());
             model.addAttribute("periodError", invalid);
@@ -89,8 +77,8 @@ class SummaryPage {
         GatherReport.Preview preview = gather.preview(filter, INITIATIVES, covered);
         model.addAttribute("period", covered);
         model.addAttribute("periods", choices.around(covered, calendar.today()));
-        model.addAttribute("periodFrom", Objects.requireNonNullElse(periodFrom, covered.from()));
-        model.addAttribute("periodTo", Objects.requireNonNullElse(periodTo, covered.to()));
+        model.addAttribute("periodFrom", Objects.requireNonNullElse(periodParams.periodFrom(), covered.from()));
+        model.addAttribute("periodTo", Objects.requireNonNullElse(periodParams.periodTo(), covered.to()));
         model.addAttribute("periodQuery", covered.query());
         model.addAttribute("achievements", preview.achievements());
         model.addAttribute("charts", charts(preview));

@@ -8,6 +8,7 @@ import static org.mockito.Mockito.when;
 
 import java.util.List;
 import org.hito.dashboard.report.ReportProgress;
+import org.hito.initiative.InitiativeFilterParams;
 import org.hito.initiative.InitiativeList;
 import org.hito.platform.PageOf;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,11 @@ class ReportPagesTest {
         MockHttpServletResponse response = new MockHttpServletResponse();
 
         new ReportPages(initiatives, mock(ReportProgress.class))
-                .make(null, null, null, false, false, request, response, new ExtendedModelMap());
+                .make(
+                        new InitiativeFilterParams(null, null, null, false, false),
+                        request,
+                        response,
+                        new ExtendedModelMap());
 
         assertThat(response.getHeader("Refresh")).isEqualTo("0; url=/hito/cockpit/report?format=pdf");
     }

@@ -1,0 +1,21 @@
+package org.hito.initiative;
+
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The query parameters that filter initiatives in lists and reports. The explicit schemas keep {@code null} out of their
+ * OpenAPI types.
+ */
+public record InitiativeFilterParams(
+        @Parameter(schema = @Schema(type = "string")) @Nullable String q,
+        @Parameter(schema = @Schema(implementation = InitiativeStatus.class)) @Nullable InitiativeStatus status,
+        @Parameter(schema = @Schema(implementation = Phase.class)) @Nullable Phase phase,
+        @Parameter(schema = @Schema(type = "boolean", defaultValue = "false")) @Nullable Boolean late,
+        @Parameter(schema = @Schema(type = "boolean", defaultValue = "false")) @Nullable Boolean mine) {
+
+    public InitiativeList.Filter toFilter() {
+        return new InitiativeList.Filter(status, phase, q, Boolean.TRUE.equals(late), Boolean.TRUE.equals(mine));
+    }
+}
