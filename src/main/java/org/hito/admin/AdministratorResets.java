@@ -18,7 +18,7 @@ import org.hito.workflow.task.AwaitedActs;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Shows each use of {@code reset-admin} to administrators and auditors. Nobody can dismiss the line. */
+/** Shows each use of {@code reset-admin} to administrators and auditors. The message cannot be dismissed. */
 @Component
 class AdministratorResets implements AwaitedActs {
 

@@ -9,7 +9,7 @@ import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
-/** Tells administrators, on their start page, that the disk is filling up. */
+/** Warns administrators on their start page that disk space is low. */
 @Component
 class DiskAwaited implements AwaitedActs {
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Steps that the process has given up, for administrators; auditors may read. */
+/** Lists the process steps that have failed. Administrators can act on them; auditors can only read. */
 @Component
 public class Incidents {
 
@@ -55,12 +55,12 @@ public class Incidents {
     }
 
     /**
-     * @param process the diagram that it stands in, by its name
-     * @param step its label there
-     * @param reason in words
+     * @param process the name of the process diagram
+     * @param step the step's label in the diagram
+     * @param reason the translated cause
      * @param retryable false if the model must be fixed, after which the user repeats the step
      * @param initiative the initiative that a faulty model or an external task blocks
-     * @param may what the reader may do: {@code retry}, {@code reassign} and {@code skip}
+     * @param may what the user may do: {@code retry}, {@code reassign} and {@code skip}
      */
     public record Incident(
             String id,
@@ -133,7 +133,7 @@ public class Incidents {
         return may;
     }
 
-    /** Refusals of our own are keys of sentences, whatever else failed speaks for itself. */
+    /** Translates the cause of a failure. Hito's own errors are message keys; other errors have their own text. */
     private String words(@Nullable String reason, Locale language) {
         if (reason == null || reason.isBlank()) {
             return texts.getMessage("upkeep.incidents.unknown", null, language);

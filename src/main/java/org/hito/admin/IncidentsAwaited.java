@@ -11,7 +11,7 @@ import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
-/** Tells administrators, on their start page, of steps that only they can bring on their way again. */
+/** Alerts administrators on their start page to failed process steps, which only they can restart. */
 @Component
 class IncidentsAwaited implements AwaitedActs {
 

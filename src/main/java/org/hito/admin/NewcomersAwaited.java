@@ -9,7 +9,7 @@ import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
-/** Tells administrators, on their start page, of people who signed in elsewhere and wait for access here. */
+/** Alerts administrators on their start page to people who signed in through an external provider and are waiting for access. */
 @Component
 class NewcomersAwaited implements AwaitedActs {
 

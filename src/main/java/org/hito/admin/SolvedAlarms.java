@@ -22,8 +22,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Alarms about histories that are right again, for administrators and auditors, as {@code @solvedAlarms}. They stay on record for good;
- * whoever knows them puts them away from the own start page.
+ * Lists audit integrity alarms for administrators and auditors; templates use it as {@code @solvedAlarms}. Resolved alarms
+ * are stored permanently, but each user can dismiss them from their own start page.
  */
 @Component("solvedAlarms")
 public class SolvedAlarms implements EarlierFacts {
@@ -48,13 +48,13 @@ public class SolvedAlarms implements EarlierFacts {
         this.records = records;
     }
 
-    /** All of them, the last that was solved first. */
+    /** All resolved alarms, most recently resolved first. */
     public List<TrailAlarm> all() {
         reader();
         return solvedSince(Instant.EPOCH);
     }
 
-    /** Those of what is still not right, the last that was found first. */
+    /** The unresolved alarms, newest first. */
     public List<TrailAlarm> standing() {
         reader();
         return checkpoints.alarms().stream()
@@ -71,7 +71,7 @@ public class SolvedAlarms implements EarlierFacts {
                 .toList();
     }
 
-    /** The last few alarms about records that were put back, unless the current user has dismissed them. */
+    /** The last few alarms about records that have been restored, unless the current user has dismissed them. */
     public List<RecordAlarm> latestOfRecords() {
         List<RecordAlarm> resolved =
                 ofRecords().stream().filter(it -> !it.isOpen()).toList();
@@ -85,7 +85,7 @@ public class SolvedAlarms implements EarlierFacts {
                 .toList();
     }
 
-    /** The last few that the acting person has not put away. */
+    /** The last few resolved alarms that the current user has not dismissed. */
     public List<TrailAlarm> latest() {
         return solvedSince(dismissedUntil()).stream().limit(FEW).toList();
     }
@@ -107,7 +107,7 @@ public class SolvedAlarms implements EarlierFacts {
                 .orElse(Instant.EPOCH);
     }
 
-    /** Up to when each person had put them away while a table told of it. */
+    /** Converts the dismissals in the legacy table, one time per person, into audit entries. */
     @Override
     public List<TrailEntry> entries() {
         return jdbc.sql(

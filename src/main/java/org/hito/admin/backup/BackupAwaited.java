@@ -8,7 +8,7 @@ import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
-/** Tells administrators, on their start page, that backups fail. */
+/** Warns administrators on their start page that backups are failing. */
 @Component
 class BackupAwaited implements AwaitedActs {
 

@@ -22,7 +22,7 @@ public final class BackupCommands {
 
     private final ConfigurableEnvironment settings;
 
-    /** Only the settings, and none of the application. */
+    /** An empty Spring configuration, used to load the settings without the application. */
     static class Settings {}
 
     private BackupCommands(ConfigurableEnvironment settings) {

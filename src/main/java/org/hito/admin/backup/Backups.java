@@ -25,7 +25,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.stereotype.Component;
 
-/** The backups that are made every night once a folder is set for them, and how they stand. */
+/** Runs the nightly backups if a backup folder is configured, and reports their status. */
 @Component
 public class Backups {
 
@@ -68,11 +68,11 @@ public class Backups {
     }
 
     /**
-     * @param wanted whether backups are made by themselves
-     * @param at when the last one was made
+     * @param wanted whether automatic backups are enabled
+     * @param at when the last backup was made
      * @param megabytes its size
-     * @param failure why the last try failed, in the words of the log
-     * @param late whether one should have been made since
+     * @param failure why the last attempt failed, as logged
+     * @param late whether a backup is overdue
      */
     public record BackupStanding(
             boolean wanted,

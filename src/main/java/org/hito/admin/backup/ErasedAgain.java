@@ -8,7 +8,10 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** A backup brings back people whose data were erased after it: at the first start from it they are erased again. */
+/**
+ * Repeats erasures of personal data at the first start after a restore, because a backup brings back data that were erased
+ * after it was made.
+ */
 @Component
 class ErasedAgain {
 

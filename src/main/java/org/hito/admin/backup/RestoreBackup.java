@@ -17,7 +17,10 @@ import org.hito.platform.startup.DemoByDefault;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 
-/** Goes back to a backup: its rows and checkpoints take the place of what is there, and the trail says so from then on. */
+/**
+ * Restores a backup: replaces the current rows and checkpoints with those of the backup, and records the restore in the
+ * audit log.
+ */
 final class RestoreBackup {
 
     static final String HELD = "This copy sends no mail, webhook or checkpoint copy until an administrator signs in"

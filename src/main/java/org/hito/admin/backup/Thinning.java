@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import org.hito.platform.backup.BackupPlace.Kept;
 
-/** Which backups may go: kept are the last of each of seven days, five weeks and twelve months. */
+/** The retention policy for backups: the last backup of each of seven days, five weeks and twelve months is retained. */
 record Thinning(ZoneId zone) {
 
     private static final int DAYS = 7;

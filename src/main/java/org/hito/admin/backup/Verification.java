@@ -16,8 +16,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * What is wrong with restored data, one sentence for each problem. The sentences name places and never values, because administrators
- * read them too.
+ * The problems found in restored data, one sentence each. The sentences name locations and never values, because
+ * administrators read them too.
  */
 final class Verification {
 

@@ -1,4 +1,7 @@
-/** Backups: made by a command or every night, checked by restoring them, thinned out, and restored as an act on record. */
+/**
+ * Backups: made from the command line or nightly, verified by a trial restore, pruned, and restored with an entry in the
+ * audit log.
+ */
 @NamedInterface("backup")
 @NullMarked
 package org.hito.admin.backup;

@@ -1,6 +1,6 @@
 package org.hito.admin.invitation;
 
-/** What a column of a list of people can hold. */
+/** The column types of an uploaded list of people, as the API names them. */
 public enum PeopleColumn {
     NAME,
     SURNAME,

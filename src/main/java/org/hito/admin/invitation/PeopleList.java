@@ -12,12 +12,12 @@ import org.hito.spreadsheet.mapping.ProblemGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A list of people as it was understood; nobody is invited yet.
+ * The preview of an uploaded list of people. Nobody is invited yet.
  *
- * @param ready who can be invited
- * @param wrong what has to be mended in the file first
- * @param known who has an account already
- * @param left lines that add up the others, which were not read
+ * @param ready people who can be invited
+ * @param wrong rows that must first be corrected in the file
+ * @param known people who already have an account
+ * @param left total rows, which were skipped
  * @param problems the errors of {@code wrong}, each message once
  * @param warnings every assumption, and everything that was not used
  */
@@ -33,16 +33,20 @@ public record PeopleList(
         List<ImportWarning> warnings) {
 
     /**
-     * @param examples the first words that stand in it
-     * @param column what it is taken for; null if it is not used
+     * @param examples the column's first values
+     * @param column the field that it is mapped to; null if it is not used
      */
     public record ListColumn(String heading, List<String> examples, @Nullable PeopleColumn column) {}
 
-    /** @param words what stands first in the line */
+    /**
+     * A skipped total row.
+     *
+     * @param words the first text in the row
+     */
     public record SumOfList(int line, String words) {}
 
     /**
-     * @param line as a spreadsheet counts
+     * @param line the spreadsheet's row number
      * @param seat the council seat that the person gets with the invitation
      */
     @Schema(name = "PersonOfList")

@@ -1,6 +1,6 @@
 package org.hito.admin.invitation;
 
-/** What a column of a list of people can hold. */
+/** The fields to which the columns of an uploaded list of people can be mapped. */
 enum PersonField {
     FULL_NAME(PeopleColumn.NAME),
     /** A plain "Name", which may be the whole name or the given names. */

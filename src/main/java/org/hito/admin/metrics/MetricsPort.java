@@ -20,7 +20,7 @@ import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Answers {@code GET /metrics} on the loopback address once a port is set for it. */
+/** Serves {@code GET /metrics} on the loopback address if a metrics port is configured. */
 @Component
 class MetricsPort {
 
@@ -55,7 +55,7 @@ class MetricsPort {
         }
     }
 
-    /** Where it listens, 0 where it does not. */
+    /** The port that it listens on, or 0 if it is not running. */
     int address() {
         return server == null ? 0 : server.getAddress().getPort();
     }

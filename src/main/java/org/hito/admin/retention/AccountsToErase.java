@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** People who sign in, or did. */
+/** Finds and erases the personal data of current and former user accounts. */
 @Component
 class AccountsToErase implements ErasablePeople {
 
@@ -90,7 +90,7 @@ class AccountsToErase implements ErasablePeople {
                 .list();
     }
 
-    /** Their access was closed, and nobody has opened it again. */
+    /** Accounts that were closed and not reopened, and whose retention period has ended. */
     @Override
     public List<Due> due(Instant now) {
         int years = Objects.requireNonNull(KeptFor.ACCOUNTS.years());

@@ -8,7 +8,7 @@ import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
-/** Tells administrators, on their start page, of data whose time is over. */
+/** Alerts administrators on their start page to data whose retention period has ended. */
 @Component
 class EndAwaited implements AwaitedActs {
 

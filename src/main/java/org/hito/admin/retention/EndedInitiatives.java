@@ -10,7 +10,7 @@ import org.hito.identity.erasure.KeptFor;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Initiatives that are closed, and in which nothing has happened for so long that law asks for nothing of them any more. */
+/** Finds closed initiatives that have been inactive for longer than the legal retention period. */
 @Component
 class EndedInitiatives {
 

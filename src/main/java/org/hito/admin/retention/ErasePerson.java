@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpStatus;
 
-/** Erases the personal data of somebody with an account. */
+/** Erases the personal data of a user. */
 @CommandRoute(
         name = "erase-person",
         summary = "Erase a person's data, except what the law requires to be kept; this cannot be undone",
@@ -31,7 +31,7 @@ import org.springframework.http.HttpStatus;
 @Irreversible("confirm.erase")
 public class ErasePerson implements InputCommand<PersonView, ErasePerson.Reason, None>, SubjectLoader<PersonView> {
 
-    /** @param ground the person's request, unless another one is named */
+    /** @param ground the legal basis; by default the person's own request */
     public record Reason(@Schema(implementation = Ground.class) @Nullable String ground) {}
 
     private final PersonErasure accounts;

@@ -17,11 +17,11 @@ import org.hito.platform.NotAllowed;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** What auditors and administrators see of how long things are kept. */
+/** The data retention overview for auditors and administrators: data due for erasure, holds and past erasures. */
 @Component
 public class KeepingOverview {
 
-    /** Of each kind of people; who has more of one name writes more of it. */
+    /** The maximum number of search results per kind of person. A longer search text narrows them. */
     private static final int MOST = 20;
 
     private final ObjectProvider<ErasablePeople> erasable;
@@ -53,7 +53,7 @@ public class KeepingOverview {
         }
     }
 
-    /** Whose time is over, the longest first; nothing of it goes by itself. */
+    /** The data whose retention period has ended, oldest first. Nothing is erased automatically. */
     public List<Due> due() {
         reader(people);
         return Stream.concat(
@@ -63,7 +63,7 @@ public class KeepingOverview {
                 .toList();
     }
 
-    /** Whoever asks for an erasure gives a name or an address; only who may erase looks people up by it. */
+    /** Searches people by name or address, as given in an erasure request. Only users who may erase data can search. */
     public List<Met> met(String words) {
         people.require(Role.ADMINISTRATOR);
         String pattern = "%" + words.strip().replaceAll("[\\\\%_]", "\\\\$0") + "%";

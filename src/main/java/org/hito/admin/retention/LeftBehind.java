@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * What waits for a person alone, told to whoever closes accounts. What it is about stays with those who work on it, as administrators do
- * not see it.
+ * Lists the tasks that only one person can do, for the administrator who closes that account. It omits the tasks' subjects,
+ * which administrators may not see.
  */
 @Component("leftBehind")
 public class LeftBehind {
 
     private static final int MOST = 30;
 
-    /** @param due when it should be done, or null */
+    /** @param due the due date, or null */
     public record Waiting(String name, @Nullable Instant due) {}
 
     private final InboxTasks tasks;
@@ -32,7 +32,7 @@ public class LeftBehind {
         this.people = people;
     }
 
-    /** The first ones by their day. */
+    /** The first tasks, by due date. */
     public List<Waiting> by(UUID person) {
         KeepingOverview.reader(people);
         UUID known = people.find(person)

@@ -14,8 +14,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Moves steps of processes that ended long ago into less room, a few processes at a time so that nobody waits for it. Whatever is read of
- * them stays.
+ * Compacts the step history of processes that ended long ago, in small batches so that it blocks no user. All data that Hito
+ * reads from it are preserved.
  */
 @Component
 class OldSteps {
@@ -44,13 +44,13 @@ class OldSteps {
         this.keep = keep;
     }
 
-    /** How long after the end of their process, or null where they never do. */
+    /** The days between a process's end and its compaction, or null if compaction is disabled. */
     @Nullable
     Long days() {
         return keep.isZero() ? null : keep.toDays();
     }
 
-    /** Nothing moves while a hold for a case stands for everything. */
+    /** Does nothing while a retention hold covers all data. */
     @Scheduled(initialDelayString = "10m", fixedDelayString = "1h")
     void move() {
         if (keep.isZero() || holds.onEverything()) {

@@ -32,7 +32,7 @@ public class PersonErasure {
         return erasure.look(AccountsToErase.KIND, person(id).id());
     }
 
-    /** The entry that tells what went and what stays of somebody of whom nothing is left to erase. */
+    /** Returns the number of the audit entry that records the person's erasure, if nothing is left to erase. */
     public Optional<Long> told(UUID id) {
         return erasure.isLeft(AccountsToErase.KIND, person(id).id())
                 ? Optional.empty()

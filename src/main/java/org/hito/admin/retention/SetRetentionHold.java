@@ -15,7 +15,7 @@ import org.hito.platform.Permission;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
-/** Stops erasure for a case. */
+/** Places a retention hold, which blocks erasure during a legal case. */
 @CommandRoute(
         name = "set-retention-hold",
         summary = "Place a retention hold on one person, one contact or all data",

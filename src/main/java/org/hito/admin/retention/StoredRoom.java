@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** How much room everything takes in the database, and what went last. */
+/** Reports the database space used by each kind of data, and its last automatic cleanup. */
 @Component
 public class StoredRoom {
 
     /**
-     * @param bytes with indexes and with room that is free again for the same
-     * @param days after how many it goes by itself, or null for never
-     * @param gone null while nothing has
+     * @param bytes including indexes and reusable free space
+     * @param days the age in days at which the data are removed automatically, or null for never
+     * @param gone the last cleanup, or null if there was none
      */
     public record Stored(StoredKind kind, long bytes, @Nullable Long days, @Nullable LastGone gone) {}
 

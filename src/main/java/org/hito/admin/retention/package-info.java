@@ -1,4 +1,4 @@
-/** How long things are kept and why, what stops their end, and the erasing of what somebody may have erased (Ley 1581 de 2012). */
+/** Data retention: how long data are stored and why, retention holds, and the erasure of personal data (Ley 1581 de 2012). */
 @NamedInterface("retention")
 @NullMarked
 package org.hito.admin.retention;

@@ -9,9 +9,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * What there is to take away: every kind of record of which the past is kept, and people with their contacts. Left out are secrets,
- * drafts, mails, and votes whose order would tell whose they are; and of each record what is binary, which is a hash, a key, or a file
- * that goes as it is.
+ * Lists the tables and columns of the data export: every table whose history is stored, and people with their contacts. It
+ * omits secrets, drafts, mails, and votes whose order would reveal the voter. It also omits binary columns, which are
+ * hashes, keys, or files that are exported separately.
  */
 @Component
 @DirectTableAccess("The data export copies every table.")
@@ -31,7 +31,7 @@ class Records {
             GROUP BY c.relname ORDER BY c.relname
             """;
 
-    /** @param refers the kind of record whose id stands there, or null */
+    /** @param refers the table that this id column refers to, or null */
     record Column(String name, String type, @Nullable String refers) {}
 
     record Kind(String name, List<Column> columns) {

@@ -28,8 +28,8 @@ import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Hands an administrator everything that the community has, which is on record each time. On a page it is prepared first, one at a time,
- * and lies there for an hour.
+ * Exports all of the community's data for an administrator, and logs each export in the audit log. For the page, the file is
+ * prepared first, one at a time, and is available for an hour.
  */
 @Component
 public class TakeEverything {
@@ -41,13 +41,13 @@ public class TakeEverything {
         MAKING,
         MADE,
         FAILED,
-        /** Data of a person were erased after it was begun. */
+        /** A person's data were erased after the export began. */
         OUTDATED
     }
 
     /**
-     * @param size in bytes, once it is made
-     * @param erased number of the last erasure that it knows
+     * @param size in bytes, once the file is complete
+     * @param erased the number of the last erasure that the export reflects
      */
     public record Prepared(State state, int percent, long size, Instant since, @Nullable Path file, long erased) {
 
@@ -84,7 +84,7 @@ public class TakeEverything {
         this.clock = clock;
     }
 
-    /** What lies there or is under way. */
+    /** Returns the export that is ready or in progress. */
     public Optional<Prepared> prepared() {
         people.require(Role.ADMINISTRATOR);
         Prepared there = prepared.get();
@@ -100,7 +100,7 @@ public class TakeEverything {
         return Optional.ofNullable(prepared.get());
     }
 
-    /** Asked again while it is being written, it goes on. */
+    /** Starts preparing an export, unless one is in progress. */
     public void prepare() {
         people.require(Role.ADMINISTRATOR);
         Prepared before = prepared.get();
@@ -123,14 +123,14 @@ public class TakeEverything {
         }
     }
 
-    /** Another copy of the application may have erased something. */
+    /** Another instance may have erased data. */
     private void outdateIfErased(Prepared there) {
         if (erasures.last() != there.erased()) {
             outdate(there);
         }
     }
 
-    /** What was prepared before still has the data. */
+    /** An export prepared earlier still contains the erased data. */
     @TransactionalEventListener
     void outdate(DataErased erased) {
         Prepared there = prepared.get();
@@ -172,13 +172,13 @@ public class TakeEverything {
         return file;
     }
 
-    /** Who may take everything at once; that they did is on record before the first byte leaves. */
+    /** Checks the permission for a streamed export, and logs the export before the first byte is sent. */
     public void begin() {
         people.require(Role.ADMINISTRATOR);
         record("community.exported");
     }
 
-    /** Written as it is read. */
+    /** Streams the export. */
     public void to(OutputStream out) throws IOException {
         write.to(out, percent -> {});
     }

@@ -32,7 +32,7 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes all records and files as they stood at one moment, row by row, so that their number does not matter. */
+/** Writes a consistent snapshot of all records and files as a ZIP. Rows are streamed, so their number does not matter. */
 @Component
 class WriteTakeout {
 
@@ -60,7 +60,7 @@ class WriteTakeout {
         snapshot.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
     }
 
-    /** @param percent hears how much is written */
+    /** @param percent receives the progress */
     void to(OutputStream out, IntConsumer percent) throws IOException {
         try (ZipOutputStream zip = new ZipOutputStream(new Left(out), StandardCharsets.UTF_8)) {
             snapshot.executeWithoutResult(status -> {
@@ -114,7 +114,7 @@ class WriteTakeout {
                 }));
     }
 
-    /** The same rows twice: for programs and for spreadsheets. */
+    /** Writes a table twice: as JSON and as CSV. */
     private void table(ZipOutputStream zip, String name, String select) throws IOException {
         begin(zip, "json/" + name + ".json");
         write(zip, "[");
@@ -147,7 +147,7 @@ class WriteTakeout {
         }
     }
 
-    /** As a spreadsheet and its reader take it, and not as the database writes it. */
+    /** Formats a value for spreadsheets instead of using the database's text form. */
     private static @Nullable String cell(ResultSet row, int column) throws SQLException {
         String written = row.getString(column);
         String type = row.getMetaData().getColumnTypeName(column);
@@ -187,7 +187,7 @@ class WriteTakeout {
         zip.putNextEntry(new ZipEntry(path));
     }
 
-    /** Whoever handed it out closes it. */
+    /** Leaves the underlying stream open for the caller to close. */
     private static final class Left extends FilterOutputStream {
 
         Left(OutputStream out) {

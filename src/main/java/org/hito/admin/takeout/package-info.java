@@ -1,4 +1,4 @@
-/** Everything that a community has, in open formats, to go on with elsewhere. */
+/** Exports all of a community's data in open formats, for use in another system. */
 @NullMarked
 package org.hito.admin.takeout;
 

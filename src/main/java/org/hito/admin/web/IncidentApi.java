@@ -8,7 +8,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Steps that the process has given up, for administrators; auditors may read. */
+/** The REST endpoint that lists failed process steps, for administrators and auditors. */
 @RestController
 @RequestMapping("/api/incidents")
 class IncidentApi {

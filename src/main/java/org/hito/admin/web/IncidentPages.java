@@ -11,7 +11,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** Steps that the process has given up. */
+/** The page that lists failed process steps. */
 @Controller
 @RequestMapping("/incidents")
 class IncidentPages {
@@ -44,7 +44,7 @@ class IncidentPages {
         return "upkeep/incidents";
     }
 
-    /** Whoever reloads the answer to a form comes back here. */
+    /** Redirects to the list if the user reloads the response to a form. */
     @GetMapping("/{id}/retry")
     String back() {
         return PAGE;

@@ -18,12 +18,15 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Alarms about histories that are right again, and those that still stand where they are asked for, for administrators and auditors. */
+/**
+ * The REST endpoint that lists audit integrity alarms, for administrators and auditors: resolved ones by default, open ones
+ * on request.
+ */
 @RestController
 @RequestMapping("/api/audit/alarms")
 class SolvedAlarmApi {
 
-    /** Which alarms are asked for. */
+    /** Selects which alarms to list. */
     enum Asked {
         SOLVED,
         STANDING,
@@ -31,9 +34,9 @@ class SolvedAlarmApi {
     }
 
     /**
-     * @param seq number of the entry, or 0 where it is about the whole history
+     * @param seq the number of the audit entry, or 0 if the alarm concerns the whole history
      * @param flaw {@code RECORD_DIFFERS} for a changed record
-     * @param solvedAt null while it stands
+     * @param solvedAt null while the alarm is open
      * @param record the kind of a changed record, or null for an alarm about the audit log
      */
     @Schema(name = "SolvedAlarm")

@@ -7,7 +7,10 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** All alarms on one page, those that stand before the solved ones; the start page has the last of these, until their reader puts them away. */
+/**
+ * The page with all audit integrity alarms, open ones first. The start page shows the latest resolved ones until the user
+ * dismisses them.
+ */
 @Controller
 @RequestMapping("/audit/alarms")
 class SolvedAlarmPages {

@@ -1,3 +1,3 @@
-/** Pages and endpoints for whoever runs Hito. */
+/** The pages and REST endpoints for administrators. */
 @org.jspecify.annotations.NullMarked
 package org.hito.admin.web;

@@ -5,7 +5,7 @@ import org.hito.admin.backup.Backups;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** How backups stand, for administrators; auditors may read. */
+/** The REST endpoint for the backup status, for administrators and auditors. */
 @RestController
 class BackupApi {
 

@@ -1,3 +1,3 @@
-/** The endpoint that tells how backups stand. */
+/** The REST endpoint for the backup status. */
 @org.jspecify.annotations.NullMarked
 package org.hito.admin.backup.web;

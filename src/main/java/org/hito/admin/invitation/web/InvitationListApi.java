@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.multipart.MultipartFile;
 
-/** A list of people from a spreadsheet by API: read first, invited by a second call. */
+/** The REST endpoints for uploading and previewing a spreadsheet of people. A second call invites them. */
 @RestController
 @RequestMapping("/api/invitation-lists")
 class InvitationListApi {

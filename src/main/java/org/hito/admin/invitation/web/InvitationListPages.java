@@ -30,7 +30,7 @@ import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
-/** A list of people from a spreadsheet: brought, shown, and everybody on it invited. */
+/** The pages for uploading a spreadsheet of people, previewing it and inviting them. */
 @Controller
 @RequestMapping("/invitations/lists")
 class InvitationListPages {
@@ -80,13 +80,13 @@ class InvitationListPages {
                 .addObject("byMail", invitations.byMail());
     }
 
-    /** Whoever reloads the answer to a form, or changes its language, comes back to the invitations. */
+    /** Redirects to the invitations if the user reloads the form's response or switches its language. */
     @GetMapping("/{id}/send")
     String back(@PathVariable UUID id) {
         return "redirect:/invitations";
     }
 
-    /** Links are shown by this answer alone. */
+    /** The links are shown only in this response. */
     @PostMapping("/{id}/send")
     ModelAndView send(@PathVariable UUID id, HttpServletRequest request, RedirectAttributes redirect) {
         List<InvitedOfList> sent =

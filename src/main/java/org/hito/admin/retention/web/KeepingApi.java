@@ -24,7 +24,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** How long things are kept, for auditors and administrators; only these change anything. */
+/** The REST endpoints for data retention. Auditors and administrators can read; only administrators can make changes. */
 @RestController
 class KeepingApi {
 
@@ -40,7 +40,7 @@ class KeepingApi {
         this.room = room;
     }
 
-    /** @param years after their matter has ended, or null where no number tells it */
+    /** @param years the retention period after the matter has ended, or null if it is not a fixed number of years */
     record Kept(KeptFor name, @Nullable Integer years) {}
 
     record Retention(
@@ -48,12 +48,12 @@ class KeepingApi {
 
     record Overdue(KeptFor kept, String name, Instant since, String path) {}
 
-    /** @param about the person or contact, or null for everything */
+    /** @param about the person or contact, or null for all data */
     record Standing(UUID id, @Nullable UUID about, String grounds, Instant setAt, @Nullable Instant liftedAt) {}
 
     /**
-     * @param entry number in the system's history, which tells what went and what stays
-     * @param until when law has nothing of it kept any more, or null
+     * @param entry the number of the entry in the system's audit log that lists what was erased and what was retained
+     * @param until the end of the legal retention period of the remaining data, or null
      */
     record Gone(String kind, UUID id, Ground ground, Instant at, long entry, @Nullable LocalDate until) {}
 

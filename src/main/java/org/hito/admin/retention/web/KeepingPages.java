@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** How long things are kept, for auditors and administrators, and the erasing of a person's data. */
+/** The pages for data retention and for erasing a person's data, for auditors and administrators. */
 @Controller
 class KeepingPages {
 
@@ -89,13 +89,16 @@ class KeepingPages {
         return "keeping/retention";
     }
 
-    /** Whoever reloads the answer to one of these comes back to the page. */
+    /** Redirects to the retention page if the user reloads the response to one of these forms. */
     @GetMapping({"/retention/holds", "/retention/holds/{id}/lift"})
     String back() {
         return PAGE;
     }
 
-    /** @param whole with what was found, which takes the longer the more was ever written: the page asks for it once it stands */
+    /**
+     * @param whole whether to include the data found, which is slower the more data exist; the page requests this after it
+     *     has loaded
+     */
     @TodayOnly
     @GetMapping("/people/{id}/erasure")
     String person(@PathVariable String id, @RequestParam(defaultValue = "false") boolean whole, Model model) {

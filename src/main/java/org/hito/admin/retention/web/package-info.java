@@ -1,4 +1,4 @@
-/** Pages and endpoints on how long things are kept. */
+/** The pages and REST endpoints for data retention. */
 @NullMarked
 package org.hito.admin.retention.web;
 

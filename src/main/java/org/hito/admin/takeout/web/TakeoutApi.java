@@ -8,7 +8,7 @@ import org.hito.platform.web.ExpensiveExport;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The same for programs: written as it is read. */
+/** The REST endpoint that streams the export of all of the community's data. */
 @RestController
 class TakeoutApi {
 

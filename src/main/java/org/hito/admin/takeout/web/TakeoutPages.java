@@ -12,7 +12,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 
-/** Where an administrator takes away everything that the community has. */
+/** The page on which an administrator prepares and downloads the export of all of the community's data. */
 @Controller
 class TakeoutPages {
 

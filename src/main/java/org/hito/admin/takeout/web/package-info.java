@@ -1,4 +1,4 @@
-/** The way out, as a page and as a call. */
+/** The page and the REST endpoint for the data export. */
 @NullMarked
 package org.hito.admin.takeout.web;
 
