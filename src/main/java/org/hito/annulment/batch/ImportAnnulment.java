@@ -20,7 +20,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Annuls an import as a whole, in one transaction. Records that somebody has changed or used since stay, and are listed. */
+/** Annuls an import as a whole, in one transaction. Records that have been changed or used since then remain, and are listed. */
 @Component
 public class ImportAnnulment implements Annullable<ImportBatch> {
 

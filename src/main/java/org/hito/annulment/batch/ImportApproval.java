@@ -3,7 +3,7 @@ package org.hito.annulment.batch;
 import java.util.Set;
 import java.util.UUID;
 
-/** Involves the council in the annulment of some imports. It is asked about the imports of every kind. */
+/** Requires the council's approval for the annulment of some imports. It is called for imports of every kind. */
 public interface ImportApproval {
 
     /** Whether only the council can annul the import. */

@@ -17,7 +17,7 @@ import org.hito.platform.ProblemException;
 import org.hito.platform.Savepoints;
 import org.springframework.stereotype.Component;
 
-/** Reverses imported records one by one with their ordinary annulment, unless somebody has changed or used them since. */
+/** Reverses imported records one by one with their ordinary annulment, unless they have been changed or used since. */
 @Component
 public class UnchangedRecords {
 

@@ -13,7 +13,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Says how each type of record is put right. */
+/** The REST endpoint that lists how each type of record can be corrected or annulled. */
 @RestController
 class RecordTypeApi {
 
