@@ -11,14 +11,14 @@ import org.hito.form.HideCondition;
 import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
- * A question of a form, and when it is asked.
+ * A form question and the conditions under which it is shown.
  *
- * @param only for each condition of it and of what it stands in, the answers after one of which it is asked; none where no single answer
- *     decides. Empty if it is always asked.
+ * @param only for each condition on the question or an enclosing group, the answers that make it visible; an empty list if
+ *     no single answer decides. Empty if the question is always shown.
  */
 public record AskedQuestion(FormField field, List<List<String>> only) {
 
-    /** All of a form, in its order; texts ask nothing. */
+    /** Lists the form's questions in order, skipping static text. */
     static List<AskedQuestion> of(FormSchema form) {
         List<AskedQuestion> questions = new ArrayList<>();
         gather(form, form.fields(), List.of(), questions);
@@ -40,7 +40,7 @@ public record AskedQuestion(FormField field, List<List<String>> only) {
         }
     }
 
-    /** Labels of the answers to another question with which this one is asked. */
+    /** The labels of the answers to another question that make this one visible. */
     private static List<String> answers(FormSchema form, FormField field, HideCondition hide) {
         if (hide.reads().size() != 1) {
             return List.of();

@@ -3,11 +3,11 @@ package org.hito.assurance.analysis;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing in which two versions of a form or a model differ.
+ * One difference between two versions of a form or model.
  *
- * @param element id of the step or path of the field
- * @param name as it is called now, or was called last
- * @param before what stood there, or null where nothing is to be told
+ * @param element the id of the step or the path of the field
+ * @param name its current name, or its last one if it was removed
+ * @param before the previous value, or null if there is none to show
  */
 public record Change(Kind kind, String element, String name, @Nullable String before, @Nullable String after) {
 
@@ -18,9 +18,9 @@ public record Change(Kind kind, String element, String name, @Nullable String be
         RENAMED,
         REQUIRED,
         OPTIONAL,
-        /** Others do it. */
+        /** The task is assigned to different people. */
         GIVEN,
-        /** Its choices, its form, its help or its limits. */
+        /** Its options, form, help text or limits changed. */
         CHANGED
     }
 }

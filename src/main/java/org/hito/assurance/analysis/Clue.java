@@ -1,11 +1,12 @@
 package org.hito.assurance.analysis;
 
 /**
- * What auditors look into first. Each is found by what the trail holds, as a condition on an entry {@code e} with its values
- * {@code v.data}, read as {@code d}; {@code other.seq} is an earlier entry of the same history that belongs to it, {@code other.day} a day that it is held against.
+ * The kinds of red flag: audit entries that auditors examine first. Each is an SQL condition on an entry {@code e} and its
+ * values {@code v.data}, read as {@code d}. {@code other.seq} is a related earlier entry of the same stream, and
+ * {@code other.day} a date that the entry is compared with.
  */
 public enum Clue {
-    /** Who prepared something has decided on it as well. */
+    /** The person who prepared something also decided on it. */
     SAME_PERSON(
             """
             JOIN LATERAL (SELECT p.seq, NULL::text AS day FROM audit_entry p JOIN audit_value w USING (stream, seq)
@@ -20,7 +21,10 @@ public enum Clue {
               ORDER BY p.seq DESC LIMIT 1) other ON true
             WHERE e.event IN ('project.gate-decided', 'publication.published', :ballots)
             """),
-    /** A firm votes on what it is a party of, or is paid where it votes or gives money, by whatever name the register knows. */
+    /**
+     * A firm votes on a matter to which it is a party, or is paid where it votes or contributes. Any of its names in the
+     * directory counts.
+     */
     SAME_FIRM(
             """
             CROSS JOIN LATERAL (SELECT CASE WHEN e.event = 'actor.contribution-spent' AND d -> 'payee' IS NULL THEN :moved-to
@@ -41,7 +45,7 @@ public enum Clue {
               AND (e.event IN ('project.money-spent', 'actor.contribution-spent') OR EXISTS (SELECT 1 FROM audit_value w
                 WHERE w.stream = e.stream AND w.seq < e.seq AND w.data ~ '"parties":\\["' AND audit_readable(w.data) ->> 'title' = d ->> 'title'))
             """),
-    /** Money was spent and no file shows it. */
+    /** Money was spent without a supporting file. */
     NO_RECEIPT(
             """
             CROSS JOIN (SELECT NULL::bigint AS seq, NULL::text AS day) other
@@ -49,7 +53,7 @@ public enum Clue {
               AND coalesce(d ->> 'expense', '') NOT IN (SELECT record::text FROM annulment WHERE type = 'movement')
               AND coalesce(d -> 'documents', CASE e.event WHEN 'project.money-spent' THEN :spent-files ELSE :moved-files END) = '[]'
             """),
-    /** An entry tells of a day long before the one on which it was written. */
+    /** An entry is backdated: it refers to a date long before it was written. */
     DATED_BACK(
             """
             JOIN LATERAL (SELECT NULL::bigint AS seq, min(told) AS day
@@ -59,7 +63,7 @@ public enum Clue {
             WHERE v.data ~ '"(day|spentOn|date)":' AND e.event NOT IN ('results.indicator-defined', 'results.starting-point-frozen')
               AND e.event NOT LIKE 'results.baseline-%'
             """),
-    /** Something that was finished was taken up again, corrected or annulled. */
+    /** Something finished was reopened, corrected or annulled. */
     REOPENED(
             """
             LEFT JOIN LATERAL (SELECT p.seq, NULL::text AS day FROM audit_entry p JOIN audit_value w USING (stream, seq)
@@ -73,7 +77,10 @@ public enum Clue {
                 WHEN e.event = 'project.stage-entered' THEN d ->> 'again' = 'true'
                 WHEN e.event IN (:became) THEN other.seq IS NOT NULL ELSE true END
             """),
-    /** A milestone was decided after its planned day, a gate after its task was due, or something lapsed before anybody decided. */
+    /**
+     * A milestone was decided after its planned date, a gate was decided after its task was due, or something lapsed without
+     * a decision.
+     */
     LATE(
             """
             LEFT JOIN LATERAL (SELECT NULL::bigint AS seq, m.planned::text AS day FROM initiative_milestone_view m
@@ -88,7 +95,7 @@ public enum Clue {
               AND (other.day IS NOT NULL OR e.event NOT IN ('initiative.milestone-decided', 'project.gate-decided'))
             """);
 
-    /** Ours: what is written up within a month is everyday work. */
+    /** Hito's own choice: recording something within a month is normal. */
     public static final int DAYS_BACK = 30;
 
     private static final String BALLOTS =
@@ -114,7 +121,10 @@ public enum Clue {
                 .replace(":spent-files", row("CAST(it.evidence AS jsonb)", SPENT));
     }
 
-    /** What the entries of earlier versions leave out: each of them has a row, in the same order. */
+    /**
+     * SQL for a value that entries from earlier versions lack. It comes from the table row that corresponds to the entry by
+     * order.
+     */
     private static String row(String value, String rows) {
         return """
                 (SELECT %1$s %2$s = CAST(d ->> '%3$s' AS uuid) ORDER BY it.recorded_at, it.id

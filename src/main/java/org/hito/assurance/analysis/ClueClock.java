@@ -8,7 +8,8 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Looks for clues in what is new every hour, so that no auditor waits for it, and in everything again after each start and once a day.
+ * Scans new audit entries for red flags every hour, so that auditors do not have to wait. Rescans all entries after each
+ * start and once a day.
  */
 @Component
 class ClueClock {

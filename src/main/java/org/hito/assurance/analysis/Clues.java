@@ -23,12 +23,17 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Entries of all histories that an auditor looks into first. None of them proves anything. */
+/**
+ * Lists the red flags of all audit streams: entries that an auditor should examine first. A red flag proves nothing by
+ * itself.
+ */
 @Component
 public class Clues {
 
-    /** In the order of their list, so that no more of them are read again than a page shows. A limit that the planner cannot see
-     * has it follow the index instead of sorting all. */
+    /**
+     * Reads in list order, so that only one page of entries is evaluated again. Hiding the limit from the planner makes it
+     * use the index instead of sorting all rows.
+     */
     private static final String ENTRIES =
             """
             SELECT e.stream, e.seq, e.at, other.seq AS other, other.day,
@@ -40,19 +45,20 @@ public class Clues {
             CROSS JOIN LATERAL (SELECT audit_readable(v.data) AS d) told
             """;
 
-    /** @param to last day */
+    /** @param to the last day, inclusive */
     public record Asked(Clue clue, LocalDate from, LocalDate to) {}
 
     /**
-     * @param before earlier entry that belongs to it, or null
-     * @param day that it is held against, or null
-     * @param firm that is on both sides, or null where none is looked for
+     * @param before a related earlier entry, or null
+     * @param day the date that the entry is compared with, or null
+     * @param firm the firm that is on both sides, or null for other kinds of red flag
      */
     public record Found(Told entry, @Nullable Told before, @Nullable String day, @Nullable Firm firm) {}
 
     /**
-     * @param name as the register has it, or as it was written
-     * @param registered whether both names mean one organisation of the register; otherwise they only read the same
+     * @param name the name in the directory, or as it was entered
+     * @param registered whether both names refer to one organisation in the directory; otherwise they are only spelled the
+     *     same
      */
     @Schema(name = "ClueFirm")
     public record Firm(String name, boolean registered) {}
@@ -82,16 +88,16 @@ public class Clues {
     }
 
     /**
-     * Takes up what was written since the last time, which is little unless histories were never looked through.
+     * Scans the entries written since the last scan. These are few, unless some streams were never scanned.
      *
-     * @return whether it got through all of it in that time
+     * @return whether the scan finished in time
      */
     public boolean takeUp(Duration atMost) {
         desk.mustAudit();
         return look.throughNew(atMost);
     }
 
-    /** Those that are taken up, newest first. */
+    /** The red flags found so far, newest first. */
     public PageOf<Found> page(Asked asked, @Nullable String after, int limit) {
         desk.mustAudit();
         Cursor cursor = Cursor.parse(after, 3);

@@ -16,7 +16,7 @@ import org.hito.form.FormSchema;
 import org.hito.form.FormTexts;
 import org.jspecify.annotations.Nullable;
 
-/** In which questions two versions of a form differ. They are compared as they were written, and named in the reader's language. */
+/** Compares the questions of two versions of a form. It compares their original text and names them in the user's language. */
 final class FormChanges {
 
     private FormChanges() {}
@@ -48,7 +48,7 @@ final class FormChanges {
         return changes;
     }
 
-    /** What is asked, by its path; texts ask nothing. */
+    /** The questions by path, without static text. */
     private static Map<String, FormField> questions(FormSchema form) {
         Map<String, FormField> questions = new LinkedHashMap<>();
         gather(form.fields(), questions);
@@ -77,9 +77,9 @@ final class FormChanges {
     }
 
     /**
-     * Those that went beside those that came; all of them where only their order changed.
+     * Lists the removed and the added options, or all options if only their order changed.
      *
-     * @param oldNames what was offered then, in the reader's language
+     * @param oldNames the old options, in the user's language
      */
     private static Change choices(
             FormField then, FormField now, String name, List<FormOption> oldNames, List<FormOption> names) {
@@ -96,7 +96,7 @@ final class FormChanges {
         return options.stream().filter(it -> !others.contains(it)).toList();
     }
 
-    /** A choice that has other words in the other version is told as it was written: there is one translation for both. */
+    /** An option whose label differs between the versions is shown untranslated, because both share one translation. */
     private static String said(List<FormOption> options, List<FormOption> others, List<FormOption> names) {
         return options.stream()
                 .map(it -> others.stream()
@@ -115,7 +115,7 @@ final class FormChanges {
         return form.field(path).map(FormField::options).orElse(List.of());
     }
 
-    /** All that is not told apart. */
+    /** The remaining properties, which are compared as a whole. */
     private static List<Object> rest(FormField field) {
         FieldValidation limits = field.validation();
         return List.of(

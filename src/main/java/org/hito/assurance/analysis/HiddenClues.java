@@ -10,11 +10,11 @@ import org.hito.history.ListsBesideTrail;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Lists of clues begin with what was found once: whoever owns the database can take one out of them. */
+/** Detects red flags that are missing from the stored list, from which the database owner could delete them. */
 @Component
 class HiddenClues implements RecordDeclaration, ListsBesideTrail {
 
-    /** The rest is looked through once a day. */
+    /** The time limit for an immediate rescan. The daily scan covers the rest. */
     private static final Duration WHILE_WAITING = Duration.ofSeconds(5);
 
     private final LookForClues look;

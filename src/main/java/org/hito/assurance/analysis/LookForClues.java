@@ -13,16 +13,16 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Looks through histories for clues and keeps which entries are one, so that lists need not look through everything. Entries never
- * change, and a clue rests on earlier ones, so only new entries are looked through; what the register of organisations has learnt since
- * is found when all are looked through again.
+ * Scans audit streams for red flags and stores the matches, so that lists need not scan everything. Entries never change and
+ * a red flag depends only on earlier ones, so only new entries are scanned. Later changes to the directory of organisations
+ * take effect in the next full scan.
  */
 @Component
 class LookForClues {
 
     private static final int HISTORIES = 20;
 
-    /** Planning takes longer than looking, and PostgreSQL keeps a plan only where no parameter would make it cheaper. */
+    /** Planning takes longer than executing, and PostgreSQL caches a plan only if no parameter value would give a cheaper one. */
     private static final String NEW =
             """
             SELECT s.name AS stream, coalesce(l.seq, 0) AS after, s.seq AS until
@@ -52,7 +52,10 @@ class LookForClues {
             ON CONFLICT (stream) DO UPDATE SET seq = greatest(l.seq, excluded.seq) RETURNING stream
             """;
 
-    /** Clues that stay one whatever happens later, with what that asks for. Others may become one as plans move and names are learnt. */
+    /**
+     * The red flags that no later change can affect, each with the extra condition that ensures this. Others depend on plans
+     * and names, which may change.
+     */
     private static final Map<Clue, String> LASTING = Map.of(
             Clue.SAME_PERSON,
             "",
@@ -78,7 +81,7 @@ class LookForClues {
     private final SearchCheck search;
     private final TransactionTemplate transaction;
 
-    /** Earlier versions may have known fewer clues: until all was looked through once, nothing is hidden. */
+    /** Earlier versions may have known fewer red flags, so none is reported as hidden before the first full scan. */
     private volatile boolean complete;
 
     LookForClues(JdbcClient jdbc, CommunityCalendar calendar, SearchCheck search, TransactionTemplate transaction) {
@@ -89,9 +92,9 @@ class LookForClues {
     }
 
     /**
-     * Looks through what was written since the last time.
+     * Scans the entries written since the last scan.
      *
-     * @return whether it got through all of it in that time
+     * @return whether the scan finished in time
      */
     boolean throughNew(Duration atMost) {
         return through(NEW, atMost);
@@ -101,7 +104,7 @@ class LookForClues {
         throughAll(Duration.ofDays(1));
     }
 
-    /** What somebody has hidden is told before it is there again. */
+    /** Rescans all entries. Red flags that were deleted from the list are reported before they are restored. */
     void throughAll(Duration atMost) {
         List<Place> hidden = hidden();
         if (!hidden.isEmpty()) {
@@ -113,11 +116,11 @@ class LookForClues {
         complete |= through(ALL, atMost);
     }
 
-    /** Clues that were looked through, and that no list shows. */
+    /** The red flags in scanned entries that are missing from the stored list. */
     List<Place> hidden() {
         return complete
                 ? jdbc.sql(HIDDEN.formatted(found(LASTING.keySet(), LASTING)))
-                        // one day more, wherever midnight was then
+                        // one extra day, in case the time zone was different then
                         .param("back", Clue.DAYS_BACK + 1)
                         .param("zone", calendar.zone().getId())
                         .query((row, n) -> new Place(row.getString(1), row.getLong(2)))

@@ -16,8 +16,8 @@ import org.hito.assurance.analysis.Change.Kind;
 import org.hito.workflow.engine.Models.Part;
 
 /**
- * In which steps two versions of a model differ. A step has moved if it follows other steps than before, of those that both
- * versions have: what was drawn or left out between two steps moves neither.
+ * Compares the steps of two versions of a process model. A step has moved if its predecessors changed, counting only steps
+ * that both versions have. Adding or removing a step between two others moves neither.
  */
 final class ModelChanges {
 
@@ -26,7 +26,7 @@ final class ModelChanges {
     private final Set<String> both;
     private final BiFunction<String, String, String> names;
 
-    /** @param names what a step is called in the reader's language, by its id and the name in the diagram */
+    /** @param names returns a step's name in the user's language, given its id and its name in the diagram */
     private ModelChanges(List<Part> before, List<Part> after, BiFunction<String, String, String> names) {
         this.old = byId(before);
         this.now = byId(after);
@@ -73,7 +73,7 @@ final class ModelChanges {
         }
     }
 
-    /** The steps before it that both versions have. */
+    /** The step's nearest predecessors that exist in both versions. */
     private Set<String> follows(Part part, Map<String, Part> version) {
         Set<String> found = new TreeSet<>();
         Set<String> seen = new HashSet<>();

@@ -24,7 +24,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Forms and models as they were in force, and what changed between two versions. They hold no data of an initiative: whoever signs in reads them. */
+/**
+ * Shows past versions of forms and models, and the changes between two versions. They contain no initiative's data, so any
+ * signed-in user may read them.
+ */
 @Component
 public class PastVersions {
 
@@ -32,10 +35,10 @@ public class PastVersions {
     public record Thing(Kind kind, String key, String name, List<Version> versions) {}
 
     /**
-     * @param asked version that was named
-     * @param version the one that brought what was in force then
-     * @param other the one that it is compared with, or null for the first
-     * @param questions of a form
+     * @param asked the requested version
+     * @param version the version that introduced the content in force at that time
+     * @param other the version that it is compared with, or null for the first
+     * @param questions the questions, if it is a form
      */
     public record Shown(
             Thing thing,
@@ -71,8 +74,8 @@ public class PastVersions {
     }
 
     /**
-     * @param of key and version, as entries of the trail name them: {@code record-commitments:3}
-     * @param with version to compare with, or null for the one before
+     * @param of the key and version, as audit entries name them: {@code record-commitments:3}
+     * @param with the version to compare with, or null for the previous one
      */
     public Shown show(String of, @Nullable Integer with) {
         Kind kind = kind(source(of));
@@ -99,7 +102,7 @@ public class PastVersions {
         return sources.of(of).orElseThrow(() -> new NotFound("problem.version-not-found"));
     }
 
-    /** All of a kind that was ever deployed, what changed last before the rest. */
+    /** All resources of a kind that were ever deployed, most recently changed first. */
     public List<Thing> all(Kind kind) {
         return versions.of(null).stream()
                 .filter(it -> it.kind() == kind)
@@ -144,7 +147,7 @@ public class PastVersions {
         };
     }
 
-    /** A model keeps by their keys who does a task. */
+    /** Replaces the keys by which a model names a task's assignees with their labels. */
     private Change withPeople(Change it) {
         return it.kind() == Change.Kind.GIVEN
                 ? new Change(it.kind(), it.element(), it.name(), people(it.before()), people(it.after()))
@@ -179,7 +182,7 @@ public class PastVersions {
         return texts.of(form, locale());
     }
 
-    /** Spanish stands in the diagram. */
+    /** Translates a name. The diagram itself contains the Spanish one. */
     private String named(String key, String drawn) {
         String translated =
                 locale().getLanguage().equals("es") ? drawn : messages.getMessage(key, null, drawn, locale());

@@ -175,7 +175,7 @@ public class ProcessPerformance {
         return branch.labels().stream().map(it -> label(branch, it)).collect(Collectors.joining(" / "));
     }
 
-    /** Gateways with the same name are told apart by the step before them. */
+    /** Gateways with the same name are distinguished by the step before them. */
     private String question(Branch branch, List<Branch> all) {
         String name = label(branch, branch.source());
         boolean shared = all.stream()

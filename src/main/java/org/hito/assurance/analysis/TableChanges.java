@@ -9,12 +9,15 @@ import java.util.stream.Collectors;
 import org.hito.assurance.analysis.Change.Kind;
 import org.hito.workflow.engine.Decisions.Rule;
 
-/** In which rows two versions of a decision table differ. A row has moved if it follows another one, of those that both versions have. */
+/**
+ * Compares the rows of two versions of a decision table. A row has moved if its predecessor changed, counting only rows that
+ * both versions have.
+ */
 final class TableChanges {
 
     private TableChanges() {}
 
-    /** @param named what a row is called, by its number */
+    /** @param named returns a row's name, given its number */
     static List<Change> between(List<Rule> before, List<Rule> after, IntFunction<String> named) {
         List<String> old = before.stream().map(Rule::id).toList();
         List<String> now = after.stream().map(Rule::id).toList();
@@ -52,14 +55,14 @@ final class TableChanges {
         return changes;
     }
 
-    /** The last row before it that the other version has too, or nothing. */
+    /** The nearest preceding row that the other version also has, or an empty string. */
     private static String follows(String row, List<String> rows, List<String> other) {
         return rows.subList(0, rows.indexOf(row)).stream()
                 .filter(other::contains)
                 .reduce("", (earlier, later) -> later);
     }
 
-    /** Those cells in which it says something else than the other one. */
+    /** Formats the cells that differ from those of the other row. */
     private static String said(Map<String, String> cells, Map<String, String> other) {
         return cells.entrySet().stream()
                 .filter(it -> !Objects.equals(it.getValue(), other.get(it.getKey())))

@@ -33,8 +33,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * How long work stayed at each step of a model, and what waits there now: in all initiatives for the auditor, in one also for those
- * who work in it.
+ * Reports how long each step of a process took, and what is waiting there now. Auditors see all initiatives; the people who
+ * work in an initiative see that one.
  */
 @Component
 public class TimesOfSteps {
@@ -44,8 +44,8 @@ public class TimesOfSteps {
     private static final String WHOLE_LIFE = "initiative-lifecycle";
 
     /**
-     * @param initiative the only one that counts, or null for all of them
-     * @param model that the steps are of, or null for the whole life of an initiative
+     * @param initiative the initiative to report on, or null for all
+     * @param model the process model, or null for the initiative lifecycle
      */
     public record Asked(@Nullable UUID initiative, @Nullable String model) {
 
@@ -54,18 +54,18 @@ public class TimesOfSteps {
         }
     }
 
-    /** @param calls model that the step leads into, or null */
+    /** @param calls the model that the step calls, or null */
     public record Line(Taken taken, String name, @Nullable String calls) {}
 
-    /** @param longest the step at which half of all cases stayed longest, or null where nothing has left any */
+    /** @param longest the step with the longest median duration, or null if no step has been completed */
     public record Shown(String model, String name, List<Line> lines, @Nullable Line longest) {}
 
     /**
-     * One time at a step.
+     * One execution of a step.
      *
-     * @param about initiative, project or whatever else it was about; empty if that has no name any more
-     * @param path of the step in the diagram of that life, or null for what has no diagram of its own
-     * @param task that was to be done, or null where the step waited for something else
+     * @param about the name of the initiative, project or other subject; empty if it no longer has one
+     * @param path the step's URL in the subject's diagram, or null if the subject has no diagram
+     * @param task the step's task, or null if it waited for something else
      */
     public record Case(
             String step, String about, Duration took, Stay stay, @Nullable String path, @Nullable String task) {}
@@ -98,7 +98,7 @@ public class TimesOfSteps {
         this.clock = clock;
     }
 
-    /** Models by their names. */
+    /** The models' names by key, sorted by name. */
     public Map<String, String> models() {
         return models.processes().stream()
                 .collect(Collectors.toMap(it -> it, it -> models.name(it, locale())))
@@ -109,7 +109,7 @@ public class TimesOfSteps {
                         Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one, LinkedHashMap::new));
     }
 
-    /** The steps at which anything ever stayed, in the order of the diagram. */
+    /** The steps that were ever reached, in the order of the diagram. */
     public Shown show(Asked asked) {
         Collection<String> keys = keys(asked);
         String process = known(asked);
@@ -133,7 +133,7 @@ public class TimesOfSteps {
                         .orElse(null));
     }
 
-    /** The cases that stayed longest, those that still wait among them. */
+    /** The longest executions, including those that are still waiting. */
     public List<Case> longest(Asked asked, @Nullable String element) {
         Collection<String> keys = keys(asked);
         String process = known(asked);
@@ -160,13 +160,13 @@ public class TimesOfSteps {
                 .toList();
     }
 
-    /** In the diagram of its life; a gateway has no page of its own. */
+    /** The step's URL in its subject's diagram. A gateway has no page of its own. */
     private static @Nullable String path(Stay stay, Set<String> steps) {
         String diagram = LiveDiagram.path(stay.root(), stay.key(), stay.process());
         return diagram == null || !steps.contains(stay.element()) ? diagram : diagram + "/steps/" + stay.element();
     }
 
-    /** The task that came up at a step when it was reached. */
+    /** The task that was created when each step was reached. */
     private Map<Stay, String> tasksAt(List<Stay> stays) {
         Map<String, List<TaskOf>> known =
                 tasks.of(stays.stream().map(Stay::process).collect(Collectors.toSet())).stream()
@@ -183,7 +183,7 @@ public class TimesOfSteps {
         return stay.key() == null ? "" : Ids.find(stay.key()).map(lives::get).orElse("");
     }
 
-    /** What all belongs to an initiative; null for everything there is. */
+    /** The business keys that belong to the initiative; null for all initiatives. */
     private @Nullable Collection<String> keys(Asked asked) {
         if (asked.initiative == null) {
             desk.mustAudit();
@@ -202,7 +202,7 @@ public class TimesOfSteps {
         return asked.process();
     }
 
-    /** What the diagram of today no longer has comes last. */
+    /** Steps that the current diagram no longer has come last. */
     private static int place(List<String> order, String element) {
         int place = order.indexOf(element);
         return place < 0 ? order.size() : place;

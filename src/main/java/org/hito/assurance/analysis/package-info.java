@@ -1,4 +1,7 @@
-/** How the work of the community went, read out of its records: how long steps took, and what an auditor looks into first. Nothing here changes them. */
+/**
+ * Read-only analysis of the community's records: step durations, red flags for auditors, and past versions of forms and
+ * models.
+ */
 @NullMarked
 package org.hito.assurance.analysis;
 

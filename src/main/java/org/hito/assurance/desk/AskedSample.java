@@ -6,7 +6,10 @@ import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 
-/** What an address asks to be drawn. Until yesterday unless it says so, so that no new decision changes what is drawn. */
+/**
+ * The query parameters of a decision sample. The period ends yesterday by default, so that new decisions do not change the
+ * sample.
+ */
 public record AskedSample(
         @Nullable String seed,
         @Nullable Integer size,

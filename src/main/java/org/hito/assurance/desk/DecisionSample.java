@@ -13,8 +13,8 @@ import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 
 /**
- * Decisions drawn to be looked into. Whoever knows the seed draws the same ones: they are ordered by the SHA-256 of the seed, a colon
- * and the id of the decision, and the first are taken.
+ * Draws a reproducible sample of decisions for an audit. Decisions are sorted by the SHA-256 of {@code seed:id} and the
+ * first ones are taken, so the same seed gives the same sample.
  */
 @Component
 public class DecisionSample {
@@ -22,12 +22,12 @@ public class DecisionSample {
     public static final int MOST = 100;
 
     /**
-     * @param size how many are drawn, if there are so many
-     * @param to last day
+     * @param size the maximum number of decisions to draw
+     * @param to the last day, inclusive
      */
     public record Asked(String seed, int size, LocalDate from, LocalDate to) {}
 
-    /** @param among how many were decided in those days */
+    /** @param among the total number of decisions in the period */
     public record Drawn(List<Decision> decisions, int among) {}
 
     private final TrailDesk desk;
@@ -38,7 +38,7 @@ public class DecisionSample {
         this.register = register;
     }
 
-    /** Refuses whoever may not draw, and what cannot be drawn. */
+    /** Throws unless the user is an auditor and the size is valid. */
     public void mayDraw(Asked asked) {
         desk.mustAudit();
         if (asked.size < 1 || asked.size > MOST) {

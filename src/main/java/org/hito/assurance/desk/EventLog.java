@@ -30,9 +30,9 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The histories as an object-centric event log, which tools for process mining read: OCEL 2.0 in its JSON format. Each entry is an event; the
- * initiative, the body, the projects, people and papers of which it tells are its objects. Entries are written as they are read, and what
- * they had in common after them.
+ * Exports the audit log as an object-centric event log (OCEL 2.0, JSON) for process mining tools. Each entry is an event,
+ * and the initiative, body, projects, people and documents that it mentions are its objects. Events are streamed first,
+ * followed by the objects.
  */
 @Component
 public class EventLog {
@@ -43,7 +43,7 @@ public class EventLog {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
-    /** What an id in the data of an entry stands for, by its key. */
+    /** The object type of an id in an entry's data, by its key. */
     private static final Map<String, String> THINGS = Map.ofEntries(
             Map.entry("body", "body"),
             Map.entry("condition", "condition"),
@@ -66,12 +66,12 @@ public class EventLog {
             Map.entry("task", "task"));
 
     /**
-     * @param initiative only its history, or null for all of them, which auditors may read
-     * @param to last day, or null
+     * @param initiative the initiative whose history is exported, or null for all streams, which only auditors may read
+     * @param to the last day, or null
      */
     public record Asked(@Nullable UUID initiative, @Nullable LocalDate from, @Nullable LocalDate to) {}
 
-    /** @param since time of the first event about it */
+    /** @param since the time of the object's first event */
     private record Thing(String type, String id, Instant since) {}
 
     private final TrailDesk desk;
@@ -96,7 +96,7 @@ public class EventLog {
         this.json = json;
     }
 
-    /** Refuses before the first byte. */
+    /** Checks the permission before anything is written. */
     public void mayRead(Asked asked) {
         readable(asked);
     }
@@ -104,7 +104,7 @@ public class EventLog {
     public void write(Asked asked, Writer to) {
         Map<String, Thing> things = new LinkedHashMap<>();
         Map<String, Set<String>> types = new TreeMap<>();
-        // never closed: what breaks off in the middle must not look whole
+        // never closed, so that an interrupted export does not look complete
         JsonGenerator out = json.createGenerator(to);
         out.writeStartObject();
         out.writeArrayPropertyStart("events");

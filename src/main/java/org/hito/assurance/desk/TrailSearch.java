@@ -24,7 +24,7 @@ import org.hito.platform.web.AllTexts;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** One search over all histories, for the auditor. */
+/** The auditor's search across the whole audit log. */
 @Component
 public class TrailSearch {
 
@@ -38,10 +38,10 @@ public class TrailSearch {
 
     private static final String ERASED = "audit.value-erased";
 
-    /** What was erased stands in its own entry and in one for each value. */
+    /** An erasure has one entry of its own, and one for each erased value. */
     private static final Set<String> KEEPING = Set.of("keeping", ERASED);
 
-    /** What happened to the histories themselves: nobody read anything. */
+    /** Maintenance events of the audit log itself, as opposed to reads. */
     private static final Set<String> UPKEEP = Set.of(
             "upkeep",
             "audit.baseline-recorded",
@@ -58,7 +58,7 @@ public class TrailSearch {
             "audit.stopped-suddenly",
             "audit.went-live");
 
-    /** Who was given or lost a part in the community, a body or an initiative: told in the histories of all three. */
+    /** Events that grant or remove a role in the community, a body or an initiative. They occur in all three kinds of stream. */
     private static final Set<String> ROLES = Set.of(
             "identity.role-given",
             "identity.role-given-by-rule",
@@ -76,7 +76,7 @@ public class TrailSearch {
             "initiative.succeeded",
             "operation.director-appointed");
 
-    /** The same, and who was added, renamed, invited or let in; no sign-ins, tokens or passwords. */
+    /** The role events, plus those that add, rename, invite or admit a person. Excludes sign-ins, tokens and passwords. */
     private static final Set<String> PEOPLE = Stream.concat(
                     ROLES.stream(),
                     Stream.of(
@@ -95,20 +95,21 @@ public class TrailSearch {
                             "keeping.data-erased"))
             .collect(Collectors.toUnmodifiableSet());
 
-    /** Pages of entries that are told where none has all words. */
+    /** How many pages of entries are rendered and searched as text if no entry's data contain all search terms. */
     private static final int TOLD = 10;
 
-    /** Shorter ones are words. */
+    /** Shorter hexadecimal strings are treated as ordinary words. */
     private static final Pattern FINGERPRINT = Pattern.compile("[0-9a-f]{10,64}");
 
     /**
-     * What is asked for; nulls leave a side open.
+     * The search criteria; null means no restriction.
      *
-     * @param words all of which an entry has: in its sentence, its data, or the names of who and what it tells of
-     * @param person username or name of who did it, or of whom it tells
-     * @param to last day
-     * @param reading whether readings by auditors are wanted as well
-     * @param about id of the thing or person of which they tell
+     * @param words terms that must all occur in an entry's description, its data, or the names of the people and records
+     *     that it mentions
+     * @param person the username or name of the acting user or of a person mentioned
+     * @param to the last day, inclusive
+     * @param reading whether to include reads by auditors
+     * @param about the id of the record or person that the entries concern
      */
     public record Asked(
             @Nullable String words,
@@ -119,7 +120,7 @@ public class TrailSearch {
             boolean reading,
             @Nullable UUID about) {
 
-        /** Entries are found by letters and digits. */
+        /** Whether the search text has no letters or digits, and so can match nothing. */
         public boolean signsAlone() {
             return words != null && TypedText.isSigns(words);
         }
@@ -150,12 +151,12 @@ public class TrailSearch {
         this.texts = texts;
     }
 
-    /** What can be asked for as a kind. */
+    /** The event categories that can be used as a filter. */
     public SortedSet<String> kinds() {
         return texts.behind("portfolio.history.kind.");
     }
 
-    /** The kind by which an event is found, other than those that tell of people. */
+    /** The category of an event, apart from the categories about people. */
     public static String kind(String event) {
         if (event.equals(ERASED)) {
             return "keeping";
@@ -163,12 +164,12 @@ public class TrailSearch {
         return UPKEEP.contains(event) ? "upkeep" : event.replaceFirst("\\..*", "");
     }
 
-    /** Newest first. A fingerprint finds its entry, those that rest on the file that has it, and those that tell it. */
+    /** Newest first. A hash finds its own entry, the entries whose evidence file has that hash, and those that mention it. */
     public PageOf<Told> page(Asked asked, @Nullable String after, int limit) {
         return pages(asked, limit).apply(after);
     }
 
-    /** The same for whoever reads on, by the key behind which a page begins: what the words stand for is found out once. */
+    /** Returns a function from a cursor to its page, for reading several pages. The search terms are resolved only once. */
     public Function<@Nullable String, PageOf<Told>> pages(Asked asked, int limit) {
         desk.mustAudit();
         if (asked.kind() != null && !kinds().contains(asked.kind())) {
@@ -215,7 +216,7 @@ public class TrailSearch {
         };
     }
 
-    /** Whoever was refused a thing changed nothing about it. */
+    /** The events to exclude. A rejected request did not change the record that it concerns. */
     private static Set<String> without(Asked asked) {
         if (asked.reading() || "audit".equals(asked.kind())) {
             return Set.of();
@@ -236,7 +237,10 @@ public class TrailSearch {
                 asked.to() == null ? null : calendar.startOf(asked.to().plusDays(1)));
     }
 
-    /** Some words stand in no entry, such as what a step was about: the newest are told, and those whose sentence has all are taken. */
+    /**
+     * Fallback for terms that are stored in no entry, such as a step's subject: renders the newest entries and returns those
+     * whose description contains all terms.
+     */
     private PageOf<Told> told(HistorySearch.Sought sought, List<TypedText.Part> parts, int limit) {
         List<Told> found = new ArrayList<>();
         String next = null;

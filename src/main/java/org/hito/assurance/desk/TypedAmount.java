@@ -7,16 +7,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A number that was typed with separators, in whichever way: "42.000.000", "42,000,000", "42 000 000". It means exactly that number, which
- * the trail keeps as digits alone, or in a text as somebody else wrote it.
+ * Searches for a number typed with any separators: "42.000.000", "42,000,000", "42 000 000". It matches exactly that number,
+ * whether the audit log stores it as plain digits or within free text in another format.
  */
 final class TypedAmount {
 
-    /** Spaces part words too, so these numbers are looked for before a text is taken apart. */
+    /** Spaces also separate words, so these numbers are extracted before the text is split. */
     static final Pattern SPACED = Pattern.compile(
             "(?<![\\p{L}\\p{N}.,])\\d{1,3}(?:[ \\u00a0\\u202f]\\d{3})+(?:[.,]\\d{1,2})?(?![\\p{L}\\p{N}]|[.,]\\d)");
 
-    /** Millions may have a sign of their own: "42'000.000". */
+    /** Millions may have their own separator: "42'000.000". */
     private static final Pattern GROUPED = Pattern.compile(
             "(\\d{1,3}(?:['’]\\d{3})?(?:([., \\u00a0\\u202f])\\d{3}(?:\\2\\d{3})*)?)(?:[.,](\\d{1,2}))?");
 
@@ -27,9 +27,11 @@ final class TypedAmount {
     private TypedAmount() {}
 
     /**
-     * What finds it in the words of entries, as PostgreSQL reads regular expressions; null if it is no such number.
+     * Returns a PostgreSQL regular expression that finds the number in the text of entries, or null if the input is not such
+     * a number.
      *
-     * @param point of the reader's language: three digits behind a single one may be decimals, and thousands all the same
+     * @param point the decimal separator of the user's language: three digits after a single one may be decimals or
+     *     thousands
      */
     static @Nullable String pattern(String typed, char point) {
         Matcher grouped = GROUPED.matcher(typed);
@@ -47,7 +49,7 @@ final class TypedAmount {
 
     private static void add(List<String> ways, String digits, String decimals) {
         String rest = decimals.replaceFirst("0+$", "");
-        // as a number of the trail, with others before and after it behind commas
+        // as a JSON number in the audit log, possibly between other comma-separated values
         ways.add("(?<![0-9.])" + digits + (rest.isEmpty() ? "(\\.0+)?(?!\\.?[0-9])" : "\\." + rest + "0*(?![0-9])"));
         String tail = rest.isEmpty() ? "([.,]0{1,2})?" + NO_MORE : "[.,]" + rest + "0*(?![0-9])";
         if (digits.length() <= 3) {

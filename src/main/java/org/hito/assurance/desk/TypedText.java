@@ -20,15 +20,15 @@ import org.hito.platform.SearchWords;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an auditor typed or copied from a page, taken apart as the trail keeps it: without the signs around words, days and amounts as
- * records have them.
+ * Splits an auditor's search text, typed or copied from a page, into terms. It strips punctuation and converts dates and
+ * amounts to the format that the audit log stores.
  */
 final class TypedText {
 
     /**
-     * @param plain in small letters and without accents
-     * @param kept how the trail has it where that is not as it is said
-     * @param amount what finds it alone among others, if it is a number with separators
+     * @param plain in lower case and without accents
+     * @param kept the stored forms, if they differ from the displayed one
+     * @param amount the regular expression that matches it exactly, if it is a number with separators
      */
     record Part(String plain, List<String> kept, @Nullable String amount) {
 
@@ -43,18 +43,24 @@ final class TypedText {
     private static final Pattern APART = Pattern.compile("[\\s\\u00a0\\u202f«»“”\"„…()\\[\\]·;–—]+");
     private static final Pattern LINKING = Pattern.compile("\\p{L}{1,2}");
 
-    /** Stand beside an amount on a page, and apart from it or not at all in an entry. */
+    /** Currency words appear next to an amount on a page, but separately or not at all in an entry. */
     private static final Pattern CURRENCY =
             Pattern.compile("cop|usd|eur|pesos?|colombianos?|dolar(?:es)?|dollars?|euros?|m/?cte");
 
-    /** A copied sentence is longer than what people type; so many of its words find it. */
+    /**
+     * Limits on characters and terms. A pasted sentence is longer than typed input, and this many of its words are enough to
+     * find it.
+     */
     private static final int LONGEST = 400;
 
     private static final int MOST = 12;
 
     private TypedText() {}
 
-    /** Words that only link others say nothing beside them, nor do currencies beside amounts; of very many the longest say enough. */
+    /**
+     * Drops short linking words if there are other terms, and currencies next to amounts. Of very many terms, only the
+     * longest are used.
+     */
     static List<Part> parts(String typed, Locale locale, ZoneId zone) {
         List<Part> parts = new ArrayList<>();
         Matcher days = DAY.matcher(SearchWords.whole(typed.length() > LONGEST ? typed.substring(0, LONGEST) : typed));
@@ -88,12 +94,12 @@ final class TypedText {
                         .toList();
     }
 
-    /** Whether there is nothing in it that a word could be made of. */
+    /** Whether the text has no letters or digits. */
     static boolean isSigns(String typed) {
         return !typed.isBlank() && typed.codePoints().noneMatch(Character::isLetterOrDigit);
     }
 
-    /** A letter or two stand in every entry: the signs around them are what somebody looks for who typed some. */
+    /** One or two letters occur in every entry, so such terms are searched with the punctuation typed around them. */
     private static List<Part> asTyped(CharSequence rest, List<Part> parts) {
         return parts.isEmpty()
                 ? parts
@@ -103,13 +109,13 @@ final class TypedText {
                         .toList();
     }
 
-    /** Whether a sentence has all of them. */
+    /** Whether the sentence contains all terms. */
     static boolean says(String sentence, List<Part> parts) {
         String plain = SearchWords.whole(sentence);
         return parts.stream().allMatch(it -> plain.contains(it.plain));
     }
 
-    /** "3 abr 2025" or "3 abr 2025, 14:05": the trail keeps moments in universal time. */
+    /** Parses "3 abr 2025" or "3 abr 2025, 14:05". The audit log stores times in UTC. */
     private static Optional<Part> day(Matcher said, Locale locale, ZoneId zone) {
         int day = Integer.parseInt(said.group(1));
         return Arrays.stream(Month.values())

@@ -29,8 +29,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * What a typed word can stand for in the trail, which keeps people, things and steps by their ids and tells them in the reader's
- * language.
+ * Resolves a search term to the ids, events and constants that it may refer to. The audit log stores people, records and
+ * steps by id, and displays their names in the user's language.
  */
 @Component
 class TypedWords {
@@ -38,7 +38,7 @@ class TypedWords {
     private static final String SENTENCE = "trail.";
     private static final String STEP = "task.";
 
-    /** Who acted where nobody did, as sentences say it and as the index has it. */
+    /** The system as the acting user: its message key, and its value in the index. */
     private static final String THE_SYSTEM = "audit.process";
 
     private static final String NOBODY = "";
@@ -47,10 +47,10 @@ class TypedWords {
     private static final Pattern REFUSED = Pattern.compile(
             "^(place\\.(?:part\\.)?|problem\\.title\\.|problem\\.|form\\.error\\.\\w+\\.)([a-z0-9.-]+)$");
 
-    /** An address goes on behind the part that its sentence names, as where something new was to be made. */
+    /** The characters that may follow the part of a URL that a description names, as in a request to create a record. */
     private static final List<String> BEHIND_PLACE = List.of("\"", "/", "?", ".");
 
-    /** These suffixes name variants of the sentence of one event. */
+    /** These suffixes name variants of the description of one event. */
     private static final Pattern FORM_OF_SENTENCE = Pattern.compile("\\.(brief|secret|in-form|to-session)$");
 
     private final AllTexts texts;
@@ -95,8 +95,8 @@ class TypedWords {
     }
 
     /**
-     * Entries that have it in their data, are of its history or of a vote by it or on it; what a person did is not about them. Nothing
-     * where it has too many votes to name them.
+     * Matches entries that have this id in their data, belong to its stream, or belong to a vote by it or on it. A person's
+     * own actions do not count as being about them. Empty if it has too many votes to list.
      */
     Optional<Word> about(UUID thing) {
         if (accounts.find(thing).isPresent()) {
@@ -106,8 +106,8 @@ class TypedWords {
     }
 
     /**
-     * Entries whose sentences are likeliest to have these words where their data do not: of events whose sentence has most of them, and of
-     * steps, which do not keep what they were about.
+     * Matches the entries whose descriptions most likely contain these terms although their data do not: events whose
+     * message has most of the terms, and steps, which do not store their subject.
      */
     Word likeliest(List<Word> words) {
         Map<String, Long> had = words.stream()
@@ -159,14 +159,14 @@ class TypedWords {
                 things(word, locale));
     }
 
-    /** Constants are kept by name, and told by their text. */
+    /** Enum constants are stored by name but displayed by their label. */
     private static Stream<String> constants(Set<String> keys) {
         return keys.stream()
                 .flatMap(it -> CONSTANT.matcher(it).results())
                 .map((MatchResult it) -> escaped(it.group(1)));
     }
 
-    /** What was refused is kept by its address, and why by the key of a sentence. */
+    /** A rejection is stored with its URL, and its reason as a message key. */
     private static Stream<String> refused(Set<String> keys) {
         return keys.stream()
                 .flatMap(it -> REFUSED.matcher(it).results())

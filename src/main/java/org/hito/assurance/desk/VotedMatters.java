@@ -13,11 +13,14 @@ import org.hito.platform.SearchWords;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What was asked of a body or about a project: ballots and results stand in the history by their vote, and name neither. */
+/**
+ * Finds the matters and rounds of a body or project for the audit search. The entries of ballots and results name only their
+ * round.
+ */
 @Component
 class VotedMatters {
 
-    /** The id is written out, so that PostgreSQL knows a council from a project. */
+    /** The id is inlined, so that PostgreSQL can plan differently for a council and a project. */
     private static final String MATTERS =
             """
             SELECT CAST('%1$s' AS uuid) AS id
@@ -25,7 +28,7 @@ class VotedMatters {
             UNION ALL SELECT r.id FROM council_round_view r JOIN council_item_view i ON i.id = r.item WHERE i.body = '%1$s' OR i.project = '%1$s'
             """;
 
-    /** The index of words finds the matters once, instead of each vote looking its own up. */
+    /** The text index finds the matters once, instead of each round looking up its own. */
     private static final String CALLED =
             """
             SELECT r.id FROM council_round_view r WHERE r.item = ANY (ARRAY(
@@ -42,7 +45,7 @@ class VotedMatters {
         this.titles = titles;
     }
 
-    /** Its own id with those of its questions and their votes, unless they are many. */
+    /** Returns the id together with the ids of its matters and rounds, or empty if there are too many. */
     Optional<Set<UUID>> few(UUID thing) {
         return Optional.of(jdbc.sql(all(thing) + " LIMIT " + (WordFinder.FEW_IDS + 1))
                         .query(UUID.class)
@@ -50,12 +53,15 @@ class VotedMatters {
                 .filter(it -> it.size() <= WordFinder.FEW_IDS);
     }
 
-    /** The query for all of them. */
+    /** The SQL query for all of these ids. */
     String all(UUID thing) {
         return MATTERS.formatted(thing);
     }
 
-    /** Ids of the newest votes on what has this word in its title: who was refused something there is on record with its address. */
+    /**
+     * The ids of the newest rounds whose matter has this word in its title. A rejected request on a round is logged with its
+     * URL.
+     */
     Set<UUID> called(String word, Locale language) {
         return jdbc.sql(CALLED)
                 .param(
@@ -67,7 +73,7 @@ class VotedMatters {
                 .set();
     }
 
-    /** Patterns of titles on record that the application composed, and that have this word for whoever reads them in this language. */
+    /** Patterns for stored, application-generated titles that contain this word when displayed in this language. */
     List<String> titled(String word, Locale language) {
         return composed(word, language).map(it -> "%\"" + it).toList();
     }

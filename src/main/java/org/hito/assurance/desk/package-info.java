@@ -1,4 +1,4 @@
-/** What an auditor looks for across all histories, and the decisions that are drawn to be looked into. Nothing here writes. */
+/** The auditor's search across the audit log, and samples of decisions for review. This package only reads. */
 @NamedInterface("desk")
 @NullMarked
 package org.hito.assurance.desk;

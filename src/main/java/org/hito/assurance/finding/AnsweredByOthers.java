@@ -2,7 +2,10 @@ package org.hito.assurance.finding;
 
 import org.hito.platform.NotFound;
 
-/** The finding was given to somebody else: whoever had it before knows that there is one, and is refused nothing by being told. */
+/**
+ * Thrown when a previous owner opens a finding that was reassigned. They already know that it exists, so this is not logged
+ * as a rejection.
+ */
 class AnsweredByOthers extends NotFound {
 
     AnsweredByOthers() {

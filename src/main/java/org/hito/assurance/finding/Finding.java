@@ -9,12 +9,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that an auditor wants mended or explained.
+ * An auditor's request for a correction or explanation.
  *
- * @param number in the community, without gaps
- * @param entry of the trail that it is about, as its stream and number, or null
- * @param owner who answers
- * @param steps what was answered and what the auditor said to it, oldest first
+ * @param number sequential within the community, without gaps
+ * @param entry the audit entry that it concerns, as stream and number, or null
+ * @param owner the person who must answer
+ * @param steps the answers and the auditor's responses, oldest first
  */
 public record Finding(
         UUID id,
@@ -38,7 +38,7 @@ public record Finding(
 
     public enum Act {
         ANSWERED(Status.ANSWERED),
-        /** Something is still missing. */
+        /** The auditor returned the answer as incomplete. */
         RETURNED(Status.OPEN),
         CLOSED(Status.CLOSED);
 
@@ -57,13 +57,13 @@ public record Finding(
         return steps.isEmpty() ? Status.OPEN : steps.get(steps.size() - 1).act().then;
     }
 
-    /** Whoever answers it or did so once. */
+    /** Whether the person owns the finding or has answered it. */
     boolean isOf(UUID person) {
         return owner.equals(person)
                 || steps.stream().anyMatch(it -> it.act == Act.ANSWERED && it.person.equals(person));
     }
 
-    /** The answer that is judged or was accepted, or null while one is awaited. */
+    /** The answer that is under review or was accepted, or null while one is pending. */
     public @Nullable Step answer() {
         return status() == Status.OPEN
                 ? null

@@ -3,10 +3,10 @@ package org.hito.assurance.finding;
 import java.util.UUID;
 
 /**
- * Somebody else answers a finding from now on.
+ * The event that a finding was reassigned.
  *
- * @param from whoever answered it until then
- * @param to whoever does now
- * @param stillRead whether the first one had answered it, and so reads it as before
+ * @param from the previous owner
+ * @param to the new owner
+ * @param stillRead whether the previous owner had answered it, and so can still read it
  */
 public record FindingHandedOn(UUID finding, String title, UUID from, UUID to, boolean stillRead) {}

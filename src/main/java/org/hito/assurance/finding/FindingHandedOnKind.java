@@ -13,7 +13,7 @@ import org.hito.notification.Outbox;
 import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
-/** Somebody else answers a finding: whoever had it is told; whoever has it now gets its task. */
+/** Notifies the previous assignee when a finding is reassigned. The new assignee gets its task. */
 @Component
 class FindingHandedOnKind implements NoticeKind {
 

@@ -117,12 +117,12 @@ class FindingRecords implements RecordDeclaration {
         return rows.of("/findings/{id}", FINDING, query);
     }
 
-    /** Words of somebody who was erased are gone from both. */
+    /** Text of an erased person is removed from both the table and the audit log, so it is not compared. */
     private static @Nullable Object said(String event, @Nullable Object value) {
         return ErasedWords.areMarkedIn(value) ? UNTOLD : value;
     }
 
-    /** Others see only their own, and would be told of what they do not see. */
+    /** Only auditors get the summary. Others see only their own findings, and it would reveal the rest. */
     private Optional<Summary> summary(String page) {
         return page.equals("/findings") && people.current().has(Role.AUDITOR)
                 ? Optional.of(new Summary(AuditStream.SYSTEM, Set.of(FINDING)))

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of findings, each with all that was said to it. What was written once stays. */
+/** SQL access to findings and their steps. Rows are only inserted, never changed. */
 @Component
 class FindingTable {
 
@@ -47,7 +47,7 @@ class FindingTable {
         this.jdbc = jdbc;
     }
 
-    /** The number that the next one has; whoever writes another one waits for this transaction. */
+    /** Returns the next finding number. Other writers of a finding wait until this transaction ends. */
     int next() {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('finding.number'))::text")
                 .query(String.class)
@@ -87,7 +87,7 @@ class FindingTable {
                 .update();
     }
 
-    /** Whoever hands the same one on waits for this transaction. */
+    /** Locks the finding against concurrent reassignment until this transaction ends. */
     void lock(UUID finding) {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext('finding:' || ?))::text")
                 .param(finding.toString())
@@ -95,7 +95,7 @@ class FindingTable {
                 .single();
     }
 
-    /** Somebody else answers from now on. */
+    /** Stores a reassignment. */
     void handedOn(UUID finding, UUID owner, LocalDate due, UUID by, Instant at) {
         jdbc.sql(
                         """
@@ -110,7 +110,7 @@ class FindingTable {
                 .update();
     }
 
-    /** The person was to answer it at some time. */
+    /** Whether the person was ever the finding's owner. */
     boolean wasGivenTo(UUID finding, UUID person) {
         return jdbc.sql(
                         """
@@ -159,7 +159,7 @@ class FindingTable {
     /**
      * Newest first.
      *
-     * @param owner only those that this person answers or did answer, or null for all
+     * @param owner only findings that this person owns or has answered, or null for all
      */
     PageOf<Finding> page(@Nullable UUID owner, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 1);

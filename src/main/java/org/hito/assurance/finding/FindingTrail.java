@@ -6,7 +6,7 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.springframework.stereotype.Component;
 
-/** What the trail keeps of findings. */
+/** Writes the audit entries of findings. */
 @Component
 class FindingTrail {
 
@@ -31,7 +31,7 @@ class FindingTrail {
                 .with("givenAt", step.at().toString()));
     }
 
-    /** @param it with its new owner and day */
+    /** @param it the finding with its new owner and due date */
     void handedOn(Finding it, Instant at) {
         trail.record(of(it, "finding.handed-on")
                 .with("person", it.owner().toString())
@@ -39,7 +39,7 @@ class FindingTrail {
                 .with("givenAt", at.toString()));
     }
 
-    /** Whoever wrote it cannot judge the answer any more. */
+    /** Another auditor took over the review, because the author can no longer do it. */
     void reviewTaken(Finding it) {
         trail.record(of(it, "finding.review-taken"));
     }

@@ -16,7 +16,7 @@ import org.hito.platform.past.Past;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Findings for auditors, who read all of them, and for whoever answers one or did so once. For others they do not exist. */
+/** Loads findings. Auditors can read all of them; other users only those that they own or have answered. */
 @Component
 public class Findings implements SubjectLoader<Finding> {
 
@@ -63,7 +63,7 @@ public class Findings implements SubjectLoader<Finding> {
                 .orElseThrow(() -> table.wasGivenTo(id, reader.id()) ? new AnsweredByOthers() : unknown());
     }
 
-    /** Those about an entry of the trail, named by its stream and number. */
+    /** The findings about an audit entry, identified by its stream and number. */
     public List<Finding> about(String entry) {
         PersonView reader = people.current();
         return table.about(entry).stream()
@@ -71,7 +71,7 @@ public class Findings implements SubjectLoader<Finding> {
                 .toList();
     }
 
-    /** Who can be asked to answer one: everybody who works here but auditors. */
+    /** The people to whom a finding can be assigned: all enabled users except auditors. */
     List<PersonView> answering() {
         return answering(people);
     }
@@ -80,12 +80,12 @@ public class Findings implements SubjectLoader<Finding> {
         return people.enabled().stream().filter(it -> !it.has(Role.AUDITOR)).toList();
     }
 
-    /** For whoever has its task. */
+    /** Loads the finding of a task. Having the task is sufficient permission. */
     public Finding ofTask(String businessKey) {
         return table.find(UUID.fromString(businessKey)).orElseThrow(Findings::unknown);
     }
 
-    /** For whoever has their tasks. */
+    /** The titles of findings, for users who have their tasks. */
     public Map<UUID, String> titles(Collection<UUID> ids) {
         return table.titles(ids);
     }

@@ -15,7 +15,7 @@ import org.hito.workflow.task.AwaitedActs;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Tells auditors of findings that wait for somebody who cannot sign in any more. */
+/** Alerts auditors to findings that are waiting for a person who can no longer sign in. */
 @Component
 class FindingsLeft implements AwaitedActs {
 

@@ -8,7 +8,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Its owner answers a finding; who wrote it closes it, or says what is missing. Whose turn it is the model says. */
+/**
+ * Adds a step to a finding: its owner answers it, or its author closes or returns it. The process model decides whose turn
+ * it is.
+ */
 @Component
 public class SayToFinding {
 

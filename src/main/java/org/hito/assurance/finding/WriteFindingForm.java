@@ -4,5 +4,5 @@ import java.time.LocalDate;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** What an auditor writes down. */
+/** The input for a new finding. */
 record WriteFindingForm(String title, String words, UUID owner, LocalDate due, @Nullable String entry) {}

@@ -1,6 +1,6 @@
 /**
- * What auditors find: written, given to somebody until a day, answered, and closed by who wrote it. It changes nothing that it is
- * about. This module owns the model {@code audit-finding}.
+ * Audit findings. An auditor writes one and assigns it with a due date; the owner answers, and the author closes it. A
+ * finding does not change the records that it concerns. This module owns the model {@code audit-finding}.
  */
 @NamedInterface("finding")
 @NullMarked

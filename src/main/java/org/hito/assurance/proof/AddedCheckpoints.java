@@ -9,7 +9,7 @@ import java.util.Set;
 import org.hito.audit.AuditStream;
 import org.hito.audit.SeenCheckpoint;
 
-/** The checkpoints of a proof, each written once and forgotten: one that lists every stream is large. */
+/** Adds checkpoints to a proof. Each is written once and not held in memory, because one that lists every stream is large. */
 final class AddedCheckpoints {
 
     private final ProofZip zip;
@@ -35,7 +35,7 @@ final class AddedCheckpoints {
         return checkpoint.hash();
     }
 
-    /** Number of the last entry of a stream that one of them names, or 0: up to there its entries are needed. */
+    /** The number of the stream's last entry that an added checkpoint covers, or 0. The proof needs all entries up to it. */
     long last(AuditStream stream) {
         return last.getOrDefault(stream, 0L);
     }

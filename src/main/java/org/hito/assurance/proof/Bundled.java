@@ -5,7 +5,7 @@ import java.io.UncheckedIOException;
 import org.hito.platform.Sha256;
 import org.springframework.core.io.ClassPathResource;
 
-/** Files that lie in every proof as they are. */
+/** The static files included in every proof. */
 enum Bundled {
     README("README.txt"),
     STYLE("style.css"),

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import org.hito.audit.AuditStream;
 
-/** Which entries are told with their values. */
+/** The audit entries whose values a proof discloses. */
 final class ChosenEntries {
 
     private final Map<AuditStream, BitSet> chosen = new HashMap<>();
@@ -18,7 +18,7 @@ final class ChosenEntries {
         return chosen.getOrDefault(stream, new BitSet()).get(Math.toIntExact(entry));
     }
 
-    /** Number of the last one, or 0. */
+    /** The number of the stream's last disclosed entry, or 0. */
     long last(AuditStream stream) {
         return Math.max(0, chosen.getOrDefault(stream, new BitSet()).length() - 1);
     }

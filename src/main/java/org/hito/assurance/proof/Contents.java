@@ -8,12 +8,12 @@ import org.hito.audit.HeldValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that goes into a proof, as of one moment.
+ * Everything that goes into a proof, read from one snapshot.
  *
- * @param records each with the entry that says it too
- * @param since when the first entry of each stream was written: nothing is on record before
- * @param needed number of the last entry of each stream that a checkpoint has to have seen
- * @param excerpt null unless a report is proved
+ * @param records the stored values, each with its matching audit entry
+ * @param since the time of each stream's first entry; nothing earlier is recorded
+ * @param needed for each stream, the number of the last entry that a checkpoint must cover
+ * @param excerpt null unless the proof is for a report
  */
 record Contents(
         Scope scope,

@@ -24,8 +24,8 @@ import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
 
 /**
- * The decisions in the proof of everything, and votes that ended without one: a list by body and day, and a page of each with its votes,
- * papers and entry.
+ * Writes the decisions of the community-wide proof, including votes that ended without a decision: a list by body and date,
+ * and one page each with its votes, documents and audit entry.
  */
 @Component
 class DecisionsOfProof {
@@ -33,8 +33,8 @@ class DecisionsOfProof {
     private static final Locale SPANISH = Locale.forLanguageTag("es");
 
     /**
-     * @param path of its page
-     * @param outcome key of the word for it
+     * @param path the path of its page
+     * @param outcome the message key of its outcome
      */
     public record Line(String path, String title, String day, String outcome) {}
 
@@ -63,7 +63,7 @@ class DecisionsOfProof {
         this.moments = moments;
     }
 
-    /** By the name of the body, in the order of their days. */
+    /** Grouped by the name of the body, in date order. */
     Map<String, List<Line>> list(Scope scope, Locale language) {
         return scope.decisions().stream()
                 .collect(Collectors.groupingBy(
@@ -79,7 +79,7 @@ class DecisionsOfProof {
         return "decisions/" + decision.round() + ReadablePages.ending(language);
     }
 
-    /** One after the other, so that their number does not matter. */
+    /** Writes the pages one at a time, so that their number does not matter. */
     void write(Contents contents, List<Locale> languages, ProofZip zip) throws IOException {
         if (contents.scope().decisions().isEmpty()) {
             return;
@@ -140,7 +140,7 @@ class DecisionsOfProof {
         });
     }
 
-    /** What is the same paper in several languages and forms has the same path up to its first dot. */
+    /** Groups the languages and formats of a document, which share their path up to the first dot. */
     private static class PapersByStem {
 
         private final Map<String, List<Paper>> stems;
@@ -159,9 +159,9 @@ class DecisionsOfProof {
         }
 
         /**
-         * What the body had before it, the minutes, and what was shown to it later.
+         * The documents that the body received, the minutes, and the evidence submitted later.
          *
-         * @param files ids, also of what is no file
+         * @param files file ids, which may include ids of other things
          */
         List<Paper> of(ToldDecision decision, Set<String> files) {
             List<String> own =

@@ -15,7 +15,7 @@ import org.hito.creation.dossier.FrozenDossier;
 import org.hito.creation.dossier.FrozenDossiers;
 import org.springframework.stereotype.Component;
 
-/** The evidence files that belong to what a body was asked. */
+/** Finds the evidence files of a matter that was put to a body. */
 @Component
 class FilesOfItem {
 
@@ -32,8 +32,8 @@ class FilesOfItem {
     }
 
     /**
-     * Ids of those that lay before the body, that its dossier, sheets, plans and reports name, and with which conditions were met. Other
-     * ids that these name are among them.
+     * The ids of the files that the body received, that its dossier, sheets, plans and reports mention, and that show that
+     * conditions were met. The result also contains other ids that those documents mention.
      */
     Set<String> of(Item item, List<Round> asked) {
         Stream<String> shown = conditions.ofRounds(asked.stream().map(Round::id).toList()).stream()

@@ -18,7 +18,10 @@ import org.hito.history.TrailNames;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 
-/** Where the trail seals the papers of a proof, found entry by entry: the first that seals one is the one that counts. */
+/**
+ * Finds the audit entries that seal a proof's documents, that is, record their hashes. The first entry that seals a document
+ * counts.
+ */
 final class FoundSeals {
 
     private static final String SHA256 = "sha256";
@@ -28,10 +31,10 @@ final class FoundSeals {
     private final Scope scope;
     private final Set<String> items = new HashSet<>();
 
-    /** By the id of the document, by what the council was asked with a dossier, by the hash of the models. */
+    /** Seals of files by document id, of dossiers by matter id, and of deployments by the hash of their models. */
     final Map<String, Place> files = new HashMap<>();
 
-    /** In the work of which project a document was attached, where it was one. */
+    /** The project in which each document was attached, if any. */
     final Map<String, UUID> projects = new HashMap<>();
 
     final Map<String, Place> dossiers = new HashMap<>();
@@ -40,15 +43,15 @@ final class FoundSeals {
     /** Forms, models and tables by key and version. */
     final Map<String, Place> models = new HashMap<>();
 
-    /** The first answers, or the first other entry of the proof, that name a document. */
+    /** For each document, the first form submission or other entry of the proof that mentions it. */
     final Map<String, Place> uses = new HashMap<>();
 
-    /** Other papers that bodies were given, by their hash: some have the same. */
+    /** Other documents submitted to bodies, by hash. Several may have the same hash. */
     final Map<String, List<Given>> given = new TreeMap<>();
 
     /**
-     * @param name as it stood before the body
-     * @param address of its page, or null where the entry does not tell it
+     * @param name the name under which the body received it
+     * @param address the URL of its page, or null if the entry has none
      */
     record Given(String item, String name, @Nullable String address, Place place) {}
 
@@ -60,7 +63,7 @@ final class FoundSeals {
         scope.dossiers().stream().map(Submission::item).map(Object::toString).forEach(items::add);
     }
 
-    /** Answers whether the entry seals something, so that it has to be signed. */
+    /** Collects the entry's seals. Returns whether it has any, in which case a signed checkpoint must cover it. */
     boolean find(AuditStream stream, HistoryEntry entry, boolean told) {
         if (told && entry.reference() != null) {
             references.add(entry.reference());
@@ -144,7 +147,8 @@ final class FoundSeals {
                 }
             }
         } else {
-            // what earlier versions entered; a place is a path, so that a name with a stroke has none
+            // the format of earlier versions; a location is a slash-separated path, so a name that contains a slash has
+            // none
             entry.evidence().forEach((name, hash) -> {
                 if (!name.contains("/")) {
                     given(stream, entry, name, null, hash, "leaf/evidence/" + name);

@@ -22,11 +22,14 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Finds the entries, records and papers of a proof, as of one moment: what others commit meanwhile is no difference. */
+/**
+ * Collects the audit entries, records and documents of a proof from one database snapshot, so that concurrent commits do not
+ * appear as differences.
+ */
 @Component
 class GatherProof {
 
-    /** Files are hashed where they are written, once. */
+    /** Files are hashed only once, when they are written. */
     private static final String FILE = "file";
 
     private final HashedEntries entries;
@@ -111,7 +114,7 @@ class GatherProof {
             entries.each(stream, Long.MAX_VALUE, it -> choose(stream, it.entry(), isTold(stream, it.entry(), told)));
         }
 
-        /** Who reads an entry reads what stands in it since some of it was erased. */
+        /** An erasure entry is disclosed if the entry whose values it erased is disclosed. */
         private boolean isTold(AuditStream stream, HistoryEntry entry, Predicate<HistoryEntry> told) {
             return EraseValues.erasedIn(entry).map(it -> chosen.has(stream, it)).orElseGet(() -> told.test(entry));
         }

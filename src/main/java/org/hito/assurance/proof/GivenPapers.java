@@ -26,11 +26,14 @@ import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
 import org.thymeleaf.spring6.expression.ThymeleafEvaluationContext;
 
-/** Plans, reports and sheets as a body had them before it: the sealed text, and beside it a page that shows it as the product does. */
+/**
+ * Adds to a proof the plans, reports and sheets that were submitted to a body: the sealed text, and a page that displays it
+ * as Hito does.
+ */
 @Component
 class GivenPapers {
 
-    /** @param path in the proof, or null where the file is no part of it */
+    /** @param path the path in the proof, or null if the file is not included */
     public record File(String name, String use, @Nullable String path) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(GivenPapers.class);
@@ -57,10 +60,10 @@ class GivenPapers {
         this.beans = beans;
     }
 
-    /** @param address where it lies on the server, or null for what no module froze */
+    /** @param address the document's URL on the server, or null if no module froze it */
     private record Found(String path, FoundSeals.Given given, String sha256, @Nullable String address) {}
 
-    /** @param files evidence files of the proof, to which the pages lead */
+    /** @param files the proof's evidence files, to which the pages link */
     List<Paper> of(Map<String, List<FoundSeals.Given>> seals, List<Paper> files) {
         Map<String, String> paths = new HashMap<>();
         files.forEach(it -> paths.put(it.of().getOrDefault("document", ""), it.path()));
@@ -79,7 +82,7 @@ class GivenPapers {
                 .toList();
     }
 
-    /** @param number of others that say the same */
+    /** @param number the number of earlier documents with the same hash */
     private Found found(String sha256, FoundSeals.Given given, int number) {
         return new Found(
                 "papers/" + sha256 + (number == 0 ? "" : "-" + (number + 1)),
@@ -91,7 +94,7 @@ class GivenPapers {
                         .orElse(null));
     }
 
-    /** Entries of earlier versions do not tell where a paper lies, which the question does. */
+    /** Entries from earlier versions lack the document's URL, so it is taken from the matter. */
     private Optional<String> asked(FoundSeals.Given given) {
         return Ids.find(given.item())
                 .flatMap(it -> rounds.ofItem(it).stream().findFirst())
@@ -133,7 +136,10 @@ class GivenPapers {
                         out -> out.write(texts.text(address).orElse("").getBytes(UTF_8)))));
     }
 
-    /** Somebody may have changed the text so that it is none of its kind any more: what it says now lies beside its page. */
+    /**
+     * The text may have been tampered with so that it can no longer be parsed. Its current content is still included next to
+     * its page.
+     */
     private byte[] page(
             Found found, FrozenPapers texts, Supplier<String> name, Map<String, String> files, Locale language) {
         String address = Objects.requireNonNull(found.address);
@@ -165,7 +171,7 @@ class GivenPapers {
         return InLanguage.of(language, () -> {
             String own = found.path.replaceFirst(".*/", "");
             Map<String, Object> values = new HashMap<>();
-            // fragments of the product write days and amounts by its beans
+            // Hito's template fragments use beans to format dates and amounts
             values.put(
                     ThymeleafEvaluationContext.THYMELEAF_EVALUATION_CONTEXT_CONTEXT_VARIABLE_NAME,
                     new ThymeleafEvaluationContext(beans, null));

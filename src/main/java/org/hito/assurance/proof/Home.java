@@ -5,10 +5,10 @@ import org.hito.audit.AuditStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a paper belongs to: many have the same name.
+ * The owner of a document in a proof, which distinguishes documents with the same name.
  *
- * @param stream the history of its initiative or body, or that of the models
- * @param project in whose work it was attached, or null
+ * @param stream the audit stream of its initiative or body, or that of the models
+ * @param project the project in which it was attached, or null
  */
 record Home(AuditStream stream, @Nullable UUID project) {
 

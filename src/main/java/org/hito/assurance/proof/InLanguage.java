@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 import org.springframework.context.i18n.LocaleContext;
 import org.springframework.context.i18n.LocaleContextHolder;
 
-/** Says something in another language than that of whoever asked. */
+/** Runs code with a locale other than the current user's. */
 final class InLanguage {
 
     private InLanguage() {}

@@ -22,16 +22,16 @@ import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The papers of a proof under the names of what they belong to: initiatives and their projects, then bodies, then models. */
+/** Builds a proof's list of documents, grouped by owner: initiatives and their projects, then bodies, then models. */
 @Component
 class ListedPapers {
 
-    /** So many are read at a glance; more stay folded until somebody wants them. */
+    /** Groups with more documents than this are collapsed at first. */
     private static final int SHORT = 12;
 
     /**
-     * @param kind its word is {@code proof.paper.<kind>}
-     * @param from of which of several with this name it is: the day, who, and in what; else null
+     * @param kind its label is {@code proof.paper.<kind>}
+     * @param from distinguishes documents with the same name by date, person and context; otherwise null
      */
     public record Listed(String path, String name, String kind, @Nullable String from) {
 
@@ -40,7 +40,7 @@ class ListedPapers {
         }
     }
 
-    /** @param projects those of an initiative that have papers of their own */
+    /** @param projects the initiative's projects that have documents of their own */
     public record Group(String name, List<Listed> papers, List<Group> projects) {
 
         public int count() {
@@ -67,7 +67,7 @@ class ListedPapers {
     List<Group> of(List<Paper> papers, Locale language) {
         Map<AuditStream, List<Paper>> byStream = papers.stream()
                 .filter(it -> it.isFor(language) && !it.gone())
-                // what is there to be read comes before what is there to be compared
+                // readable copies come before the sealed originals
                 .sorted(Comparator.comparing(it -> it.kind().equals("sealed")))
                 .collect(Collectors.groupingBy(it -> it.home().stream(), LinkedHashMap::new, Collectors.toList()));
         Comparator<Map.Entry<AuditStream, List<Paper>>> order = Comparator.comparing(it -> place(it.getKey()));
@@ -143,7 +143,7 @@ class ListedPapers {
                 .map(it -> new History.Place(it.stream().name(), it.entry()));
     }
 
-    /** What these entries say, each with its day. */
+    /** The date and description of each of these entries. */
     private Map<History.Place, String> from(Set<History.Place> places) {
         return places.isEmpty()
                 ? Map.of()

@@ -16,7 +16,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Forms, models and decision tables in the versions by which people worked. */
+/** Adds to a proof the versions of forms, process models and decision tables that were used. */
 @Component
 class ModelsOfProof {
 
@@ -42,10 +42,10 @@ class ModelsOfProof {
         this.messages = messages;
     }
 
-    /** Those by which people worked, by key and version. */
+    /** The keys and versions that were used. */
     SortedSet<String> used(Scope scope, FoundSeals seals) {
         SortedSet<String> references = new TreeSet<>(seals.references);
-        // how a body was asked and how it voted; entries of ballots name no form
+        // the models of the matter and its vote; ballot entries name no form
         references.addAll(used.of(scope.rounds().stream()
                 .map(it -> it.item().id().toString())
                 .distinct()
@@ -67,7 +67,10 @@ class ModelsOfProof {
                 .toList();
     }
 
-    /** @param sealed null for one that changed before its own hash was entered; then that of its whole deployment tells */
+    /**
+     * @param sealed null for a version that was replaced before its own hash was logged; the hash of its whole deployment
+     *     covers it
+     */
     private Paper paper(String reference, String file, @Nullable Place sealed) {
         String ending = file.substring(file.lastIndexOf('.'));
         return new Paper(
@@ -80,7 +83,10 @@ class ModelsOfProof {
                 () -> sources.of(reference).orElseThrow().content());
     }
 
-    /** All that was deployed together is one file, since the trail has one hash for it; what is gone from the engine shows. */
+    /**
+     * A whole deployment is one file, because the audit log has one hash for it. A deployment that is missing from the
+     * engine gives an empty file, which fails the check.
+     */
     private Paper whole(String sha256, Place sealed) {
         return new Paper(
                 "models/" + sha256 + ".txt",

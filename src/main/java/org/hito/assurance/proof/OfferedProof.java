@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.council.round.RoundList;
 import org.springframework.stereotype.Component;
 
-/** Whether the page of a round leads its reader to the proof, as {@code @offeredProof}. */
+/** Decides whether a round's page shows the current user a link to its proof. Templates use it as {@code @offeredProof}. */
 @Component("offeredProof")
 public class OfferedProof {
 

@@ -6,16 +6,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file of a proof.
+ * A document in a proof.
  *
- * @param path in the folder; letters that every computer takes
- * @param kind its word is {@code proof.paper.<kind>}
- * @param name as people know it, in the language of the moment
- * @param home what it belongs to, where people look for it
- * @param of what names it in the trail
- * @param sealed where the trail holds its SHA-256, or null for a copy to read
- * @param from entry that tells where it comes from, if there can be another of the same name
- * @param content null where somebody took away what was sealed: the proof lacks it, and its check says so
+ * @param path its path in the ZIP, in characters that every file system accepts
+ * @param kind its label is {@code proof.paper.<kind>}
+ * @param name its display name, in the current language
+ * @param home the owner under which it is listed
+ * @param of the ids that identify it in the audit log
+ * @param sealed where the audit log has its SHA-256, or null for a readable copy
+ * @param from the entry that shows its origin, if other documents can have the same name
+ * @param content null if the sealed content was deleted; the proof then lacks it, and its check reports that
  */
 record Paper(
         String path,
@@ -42,7 +42,7 @@ record Paper(
         return content == null;
     }
 
-    /** What exists in several languages is offered in that of the reader. */
+    /** A document that exists in several languages is listed only in the reader's. */
     boolean isFor(Locale language) {
         return !path.matches(".*\\.(es|en)\\.[a-z]+") || path.contains("." + language.getLanguage() + ".");
     }

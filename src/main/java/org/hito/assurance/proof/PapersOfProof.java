@@ -32,7 +32,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Dossiers, minutes and evidence files: what was sealed byte by byte, and beside it a copy that people read. */
+/** Collects a proof's dossiers, minutes and evidence files: the exact sealed bytes, and a readable copy. */
 @Component
 class PapersOfProof {
 
@@ -74,7 +74,7 @@ class PapersOfProof {
         this.messages = messages;
     }
 
-    /** @param records those of the minutes tell where their words are sealed */
+    /** @param records the stored values; those of minutes show where their text is sealed */
     List<Paper> of(Scope scope, FoundSeals seals, List<HeldValue> records) {
         List<Paper> papers = new ArrayList<>();
         scope.dossiers()
@@ -89,7 +89,7 @@ class PapersOfProof {
         return papers;
     }
 
-    /** Those that a council was asked with, and that nobody has any more. */
+    /** Dossiers that were submitted to a council but are no longer stored. */
     private List<Paper> goneDossiers(Scope scope, FoundSeals seals) {
         Set<String> there =
                 scope.dossiers().stream().map(it -> it.item().toString()).collect(Collectors.toSet());

@@ -4,11 +4,11 @@ import org.hito.audit.AuditStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the trail holds a value.
+ * The location of a value in the audit log.
  *
- * @param entry its number
- * @param at members of the entry, from the outside in: {@code data/sha256}
- * @param sha256 what stands there, where it is known
+ * @param entry the entry's number
+ * @param at the path within the entry, such as {@code data/sha256}
+ * @param sha256 the hash stored there, if known
  */
 record Place(AuditStream stream, long entry, String at, @Nullable String sha256) {
 

@@ -38,8 +38,8 @@ import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
 
 /**
- * Writes a sample as a list and a folder for each decision, in which its proof lies unpacked: each can be read and checked by itself,
- * and all of them at once. The same sample gives the same bytes, whoever takes it.
+ * Writes the proof of a decision sample: a list, and one folder per decision with its unpacked proof. The proofs can be
+ * verified separately or together. The same sample gives the same bytes for every user.
  */
 @Component
 public class ProofOfSample {
@@ -47,8 +47,8 @@ public class ProofOfSample {
     private static final List<Locale> LANGUAGES = List.of(Locale.forLanguageTag("es"), Locale.ENGLISH);
 
     /**
-     * @param index page to begin with, or null while it is voted on again and has no files
-     * @param spoiled whether its proof brings records that differ from their entries
+     * @param index the proof's start page, or null while the matter is being voted on again and has no files
+     * @param spoiled whether its proof contains records that differ from their audit entries
      */
     public record Line(
             String title,
@@ -87,7 +87,7 @@ public class ProofOfSample {
         this.moments = moments;
     }
 
-    /** Refuses whoever may not draw; the decisions are drawn as they are written, in the name of whoever asked. */
+    /** Checks the permission now. The decisions are drawn when the proof is written, as the requesting user. */
     public Proofs.Proof of(DecisionSample.Asked asked) {
         sample.mayDraw(asked);
         Actor asking = actor.get();
@@ -104,7 +104,7 @@ public class ProofOfSample {
         zip.add("README.txt", Bundled.README.bytes());
         zip.add("style.css", Bundled.STYLE.bytes());
         zip.add("check.html", Bundled.PAGE.bytes());
-        // its key is the one that signs the list of files
+        // this checkpoint's key signs the list of files
         for (long number : checkpoints.covering(Map.of(AuditStream.SYSTEM.name(), 1L))) {
             zip.add(
                     "checkpoints/" + checkpoints.numbered(number).hash() + ".json",
@@ -139,7 +139,7 @@ public class ProofOfSample {
         }
     }
 
-    /** Answers whether its format is all that its README tells: it begins with what was spoiled. */
+    /** Unpacks a proof into a folder. Returns false if its README starts with a warning about tampered records. */
     private static boolean unpack(Proofs.Proof proof, String folder, ProofZip zip, IntConsumer percent)
             throws IOException {
         Path file = Files.createTempFile("hito-sample", ".zip");

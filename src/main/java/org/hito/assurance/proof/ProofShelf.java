@@ -27,8 +27,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.event.TransactionalEventListener;
 
 /**
- * Proofs that somebody has asked for on a page, which tells their hash before they are taken away. One is written at a time; each
- * lies here for an hour, for the one who asked.
+ * Prepares and stores proofs requested on a page, so that the page can show their hash before the download. Proofs are
+ * written one at a time, and each is available to its requester for an hour.
  */
 @Component
 public class ProofShelf {
@@ -40,16 +40,16 @@ public class ProofShelf {
         MAKING,
         MADE,
         FAILED,
-        /** Data of a person were erased after it was begun. */
+        /** A person's data were erased after the proof was started. */
         OUTDATED
     }
 
     /**
-     * @param name of what is proved
-     * @param since when it was begun
-     * @param percent how much of it is written
-     * @param size in bytes, and the hash (hex): of a proof that is made
-     * @param erased number of the last erasure that it knows
+     * @param name the name of the proof's subject
+     * @param since when it was started
+     * @param percent the progress
+     * @param size in bytes; like the hash (hex), set once the proof is complete
+     * @param erased the number of the last erasure that it reflects
      */
     public record Kept(
             String name,
@@ -70,7 +70,7 @@ public class ProofShelf {
         }
     }
 
-    /** @param about path of the page of what is proved */
+    /** @param about the path of the subject's page */
     private record Asked(UUID person, String about) {}
 
     private final Map<Asked, Kept> shelf = new ConcurrentHashMap<>();
@@ -96,7 +96,7 @@ public class ProofShelf {
         return Optional.ofNullable(shelf.get(asked));
     }
 
-    /** Again and again is once, as long as it is being written. */
+    /** Starts preparing a proof, unless the same one is in progress. */
     public void make(UUID person, String about, Proofs.Proof proof) {
         clear(clock.instant().minus(KEPT));
         Asked asked = new Asked(person, about);
@@ -108,7 +108,7 @@ public class ProofShelf {
         }
     }
 
-    /** Everybody's are taken away, whatever they prove: nobody looks inside for the person. */
+    /** An erasure invalidates all prepared proofs, without checking whether they mention the person. */
     @TransactionalEventListener
     void outdate(DataErased erased) {
         shelf.forEach((asked, kept) -> {
@@ -118,7 +118,7 @@ public class ProofShelf {
         });
     }
 
-    /** Another copy of the application may have erased something. */
+    /** Another instance may have erased data. */
     private void outdateIfErased(Asked asked, Kept kept) {
         if (erasures.last() != kept.erased) {
             outdate(asked, kept);

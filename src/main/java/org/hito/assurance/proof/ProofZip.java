@@ -13,10 +13,10 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.hito.platform.Sha256;
 
-/** Writes files one after the other and keeps their hashes, which come last. The same files give the same bytes. */
+/** Writes the ZIP of a proof, ending with a list of the files' hashes. The same files give the same bytes. */
 final class ProofZip {
 
-    /** A zip that told when it was made would be another one each time. */
+    /** A fixed timestamp, so that the ZIP is reproducible. */
     private static final LocalDateTime TIME = LocalDateTime.of(2000, 1, 1, 0, 0);
 
     /** Writes the content of a file. */
@@ -43,13 +43,13 @@ final class ProofZip {
         hashes.put(path, HexFormat.of().formatHex(hashed.getMessageDigest().digest()));
     }
 
-    /** Of a file that is written. */
+    /** The hash of a file that has been written. */
     String sha256(String path) {
         return Objects.requireNonNull(hashes.get(path));
     }
 
     /**
-     * The program that checks is not in the list, since nobody should ask it about itself.
+     * Writes the signed list of files. The verifier program is not listed, because it cannot vouch for itself.
      *
      * @param seal signs the list
      */

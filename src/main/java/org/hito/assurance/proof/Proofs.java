@@ -8,18 +8,18 @@ import org.hito.platform.Actor;
 import org.hito.platform.CurrentActor;
 import org.springframework.stereotype.Component;
 
-/** Proofs for those who may read all that is in them. */
+/** Creates proofs for users who may read all of their contents. */
 @Component
 public class Proofs {
 
     /** Writes a proof. */
     interface Content {
 
-        /** @param percent hears how much is written */
+        /** @param percent receives the progress */
         void to(OutputStream out, IntConsumer percent) throws IOException;
     }
 
-    /** One that may be handed out; nothing of it has been gathered yet. */
+    /** A proof that the user may download. Its contents are not collected until it is written. */
     public static final class Proof {
 
         private final String name;
@@ -40,7 +40,7 @@ public class Proofs {
             return file + ".zip";
         }
 
-        /** @param percent hears how much is written */
+        /** @param percent receives the progress */
         public void writeTo(OutputStream out, IntConsumer percent) throws IOException {
             content.to(out, percent);
         }
@@ -76,7 +76,7 @@ public class Proofs {
         return of(initiatives.of(initiative));
     }
 
-    /** What belongs to it is looked for as it is written, since that takes long, in the name of whoever asked. */
+    /** The community-wide proof. Finding its contents is slow, so that happens when it is written, as the requesting user. */
     public Proof ofEverything() {
         Actor asking = actor.get();
         return new Proof(
@@ -93,7 +93,7 @@ public class Proofs {
         return new Proof(scope.name(), scope.file(), (out, percent) -> write.to(out, gather.of(scope), percent));
     }
 
-    /** SHA-256 (hex) of the program that lies in each of them. */
+    /** The SHA-256 (hex) of the verifier program in every proof. */
     public String program() {
         return Bundled.PROGRAM.sha256();
     }

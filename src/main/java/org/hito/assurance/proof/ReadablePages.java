@@ -30,13 +30,13 @@ import org.springframework.web.util.HtmlUtils;
 import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
 
-/** What people read of a proof in a browser, from their own disk: no script, nothing from elsewhere. */
+/** Renders the HTML pages of a proof, which are read offline: they have no scripts and no external resources. */
 @Component
 class ReadablePages {
 
     private static final int AT_A_TIME = 500;
 
-    /** @param entry address of the entry that says otherwise, or null where there is none */
+    /** @param entry the link to the audit entry that differs, or null if there is none */
     public record Spoiled(DifferenceWords.Line it, @Nullable String entry) {}
 
     /** @param since when its first entry was written */
@@ -94,7 +94,7 @@ class ReadablePages {
         return language.getLanguage().equals("es") ? ".html" : ".en.html";
     }
 
-    /** The format, which says first of all when something here is not as it was recorded. */
+    /** The README that describes the format. It starts with a warning if any record differs from the audit log. */
     byte[] format(List<Difference> spoiled, List<Locale> languages) {
         String format = new String(Bundled.README.bytes(), UTF_8);
         return spoiled.isEmpty()
@@ -119,8 +119,8 @@ class ReadablePages {
     }
 
     /**
-     * @param spoiled what differs from its entry
-     * @param checkpoint hash of the last one that covers it
+     * @param spoiled the records that differ from their audit entries
+     * @param checkpoint the hash of the last checkpoint that covers the proof
      */
     byte[] index(Contents contents, List<Difference> spoiled, String checkpoint, Locale language) {
         return InLanguage.of(language, () -> {
@@ -150,7 +150,7 @@ class ReadablePages {
         });
     }
 
-    /** Entry after entry in sentences, some at a time so that the length of a stream does not matter. */
+    /** Writes a stream's entries as sentences, in batches so that the stream's length does not matter. */
     void history(AuditStream stream, Contents contents, Locale language, OutputStream page) {
         InLanguage.of(language, () -> {
             String name = escaped(names.ofStream(stream.name()));

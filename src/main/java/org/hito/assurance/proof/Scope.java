@@ -12,17 +12,18 @@ import org.hito.council.round.Round;
 import org.hito.creation.dossier.Submission;
 
 /**
- * What a proof is about, cut to what the one who asked may read. From here on nobody is asked any more.
+ * Defines what a proof covers, limited to what the requester may read. No permissions are checked after this.
  *
- * @param name of the thing, as it is kept
- * @param file name of the zip, without its ending
- * @param streams by name; of each, which entries are told with their values: the others are there for the chain only
- * @param kinds of records that can belong to it
- * @param records which values of tables belong to it
- * @param files which documents belong to it, by id
- * @param rounds whose votes are told, oldest first
- * @param ballots whether the one who asked reads who votes what in a round
- * @param decisions and votes that ended without one, which have a page each, as they are too many for one
+ * @param name the subject's stored name
+ * @param file the name of the ZIP, without extension
+ * @param streams sorted by name; for each, selects the entries whose values are disclosed. The others are included only to
+ *     complete the chain
+ * @param kinds the kinds of record that can be included
+ * @param records selects the stored values to include
+ * @param files selects the documents to include, by id
+ * @param rounds the rounds whose votes are shown, oldest first
+ * @param ballots whether the requester may see who voted what in a round
+ * @param decisions decisions and votes that ended without one; each gets its own page, as they are too many for one
  */
 record Scope(
         String name,
@@ -37,7 +38,7 @@ record Scope(
         List<Submission> dossiers,
         List<ToldMinutes> minutes) {
 
-    /** The same with one history more. */
+    /** A copy with one more stream. */
     Scope with(AuditStream stream, Predicate<HistoryEntry> told) {
         SortedMap<AuditStream, Predicate<HistoryEntry>> all = new TreeMap<>(streams);
         all.put(stream, told);

@@ -30,7 +30,7 @@ import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** A decision with all rounds that it took, for whoever sees them and has no conflict of interest. */
+/** Builds the proof scope of a decision with all its rounds, for users who can see them and have no conflict of interest. */
 @Component
 class ScopeOfDecision {
 
@@ -86,7 +86,7 @@ class ScopeOfDecision {
         if (initiative == null) {
             streams.put(AuditStream.body(item.body()), about);
         } else {
-            // whoever reads the sheet of a project reads all that this entry says
+            // this entry reveals nothing beyond the project sheet, which the user may read
             long score = scores.of(item).map(HistoryEntry::seq).orElse(0L);
             streams.put(
                     AuditStream.initiative(initiative),
@@ -109,7 +109,10 @@ class ScopeOfDecision {
                 told.stream().map(ToldMinutes::of).toList());
     }
 
-    /** For somebody who sees the rounds: whoever only keeps their session does not see the history that they are part of. */
+    /**
+     * For a user who can see the rounds. One who is only the secretary of their session may not see the history that
+     * contains them.
+     */
     Permission permission(Item item) {
         UUID initiative = item.initiative();
         return Permission.granted()

@@ -21,7 +21,10 @@ import org.hito.platform.PageOf;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The whole community, for auditors. Whatever was put to a vote has a page of its own, since one for all could not hold their votes. */
+/**
+ * Builds the proof scope of the whole community, for auditors. Each matter gets its own page, because one page could not
+ * hold all the votes.
+ */
 @Component
 class ScopeOfEverything {
 
@@ -52,7 +55,7 @@ class ScopeOfEverything {
         this.community = community;
     }
 
-    /** Refuses whoever may not have it; nothing is gathered for that. */
+    /** Checks that the user is an auditor and returns the community's name, without collecting anything. */
     String name() {
         if (!people.current().has(Role.AUDITOR)) {
             throw new NotAllowed("problem.auditor-only");

@@ -26,7 +26,10 @@ import org.hito.platform.PageOf;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** An initiative with everything that was done in it, for its team and auditors; its council has the proof of each decision. */
+/**
+ * Builds the proof scope of an initiative's whole history, for its team and auditors. Council members get the proof of each
+ * decision instead.
+ */
 @Component
 class ScopeOfInitiative {
 

@@ -11,7 +11,10 @@ import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.springframework.stereotype.Component;
 
-/** The score with which a project came before a body: its entry names the decision table that gave it. */
+/**
+ * Finds the audit entry of the score with which a project was submitted to a body. The entry names the decision table that
+ * computed it.
+ */
 @Component
 class ScoreOfProject {
 
@@ -21,7 +24,7 @@ class ScoreOfProject {
         this.history = history;
     }
 
-    /** The last one before the body was asked; none where the item is about no project. */
+    /** The last score before the matter was submitted; empty if the matter is not about a project. */
     Optional<HistoryEntry> of(Item item) {
         UUID initiative = item.initiative();
         UUID project = item.project();

@@ -10,7 +10,7 @@ import org.hito.audit.ReadingTrail;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Sends a proof as a file; that somebody took it is on record. */
+/** Sends a proof as a download, and records the export in the audit log. */
 @Component
 public class SendProof {
 
@@ -21,8 +21,9 @@ public class SendProof {
     }
 
     /**
-     * @param about path of what is proved
-     * @param made where it lies already, or null: then it is written first, for one that fails on its way would look whole to many programs
+     * @param about the path of the proof's subject
+     * @param made the prepared file, or null. The proof is then written to a temporary file first, because many clients
+     *     would take an interrupted download for complete
      */
     public void to(HttpServletResponse response, String about, Proof proof, @Nullable Path made) throws IOException {
         reading.exported(about, "zip");

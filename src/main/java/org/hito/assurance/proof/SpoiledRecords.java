@@ -8,7 +8,7 @@ import org.hito.audit.Difference;
 import org.hito.audit.HeldValue;
 import org.jspecify.annotations.Nullable;
 
-/** What the tables of the server say otherwise than their entries, by what a proof brings of both: the same that its check finds. */
+/** Finds the records in a proof that differ from their audit entries. The proof's own verifier finds the same ones. */
 final class SpoiledRecords {
 
     private static final String SEALED = "sealed";
@@ -16,7 +16,7 @@ final class SpoiledRecords {
 
     private SpoiledRecords() {}
 
-    /** Asked once the papers are written, since only then they are hashed. */
+    /** Call this after the documents are written, because only then are they hashed. */
     static List<Difference> of(Contents contents, ProofZip written) {
         List<Difference> found = new ArrayList<>();
         Set<String> told = new HashSet<>();
@@ -55,7 +55,7 @@ final class SpoiledRecords {
         return paper.equals(SEALED) ? "dossier" : paper.equals("models") ? MODEL : paper;
     }
 
-    /** One entry seals many models: the value tells which one it is of. */
+    /** One entry seals many models, so the value includes the model's name. */
     private static @Nullable String named(Paper paper, @Nullable String sha256) {
         String model = paper.of().get(MODEL);
         return model == null || sha256 == null ? sha256 : "{\"" + model + "\":\"" + sha256 + "\"}";

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * What a body was asked, as the proof of everything lists it, decided or not; its votes are read when they are written.
+ * A matter, decided or not, as the community-wide proof lists it. Its votes are loaded only when its page is written.
  *
- * @param round that decided, or the last one that ended where none did
- * @param body by its name
+ * @param round the deciding round, or the last one that ended if none decided
+ * @param body the body's name
  * @param at when that round ended
- * @param outcome key of the word for what came of it
- * @param minutes that tell of it
+ * @param outcome the message key of the outcome
+ * @param minutes the minutes that record it
  */
 record ToldDecision(UUID round, UUID item, String body, String title, Instant at, String outcome, List<UUID> minutes) {}

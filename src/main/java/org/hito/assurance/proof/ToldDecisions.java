@@ -23,7 +23,7 @@ import org.hito.platform.PageLimit;
 import org.hito.platform.PageOf;
 import org.springframework.stereotype.Component;
 
-/** All that bodies were asked and is no longer voted on: what they decided, and votes that ended without a decision. */
+/** Lists all matters that are no longer being voted on: decisions, and votes that ended without one. */
 @Component
 class ToldDecisions {
 
@@ -42,7 +42,7 @@ class ToldDecisions {
         this.bodies = bodies;
     }
 
-    /** A round that decided nothing; its votes are left out, since there may be many. */
+    /** A round that ended without a decision. Its ballots are omitted, because there may be many. */
     private record Ended(UUID round, UUID item, UUID body, String title, Instant at, String status) {
 
         static Ended of(Round it) {
@@ -57,7 +57,7 @@ class ToldDecisions {
         }
     }
 
-    /** By the name of the body, in the order of their days. */
+    /** Sorted by the name of the body, then by date. */
     List<ToldDecision> all() {
         List<ToldDecision> decided = PageOf.all(after -> decisions.page(DecisionFilter.ALL, after, PageLimit.MAX))
                 .map(this::told)

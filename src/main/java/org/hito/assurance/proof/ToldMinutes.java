@@ -5,9 +5,9 @@ import org.hito.council.minutes.Minutes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Minutes that belong to a proof; their words are read when they are written.
+ * Minutes included in a proof. Their text is loaded only when it is written.
  *
- * @param checkpoint as they print it, or null
+ * @param checkpoint the checkpoint as printed in the minutes, or null
  */
 record ToldMinutes(UUID id, UUID body, @Nullable String checkpoint, boolean hasAnnex) {
 

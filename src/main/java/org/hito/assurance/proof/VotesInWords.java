@@ -30,18 +30,18 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** A round as a reader of a proof finds it: what came of it or is still possible, and who voted what. */
+/** Formats rounds for the pages of a proof: the outcome or what is still possible, and who voted what. */
 @Component
 class VotesInWords {
 
     /**
-     * @param asked the text that was put to the body, line by line
-     * @param open whether it still takes votes
-     * @param day when it ended, or until when it is open
-     * @param reasons why it came out as it did
-     * @param seats in the order of the roll
-     * @param conditions under which it was approved, as they stand
-     * @param rule by which it was counted, sentence by sentence
+     * @param asked the text put to the body, line by line
+     * @param open whether it still accepts ballots
+     * @param day when it ended, or its deadline
+     * @param reasons the reasons for the outcome
+     * @param seats in roll order
+     * @param conditions the conditions of the approval, in their current state
+     * @param rule the voting rule, sentence by sentence
      */
     public record Vote(
             String title,
@@ -56,25 +56,25 @@ class VotesInWords {
             int ruleVersion) {}
 
     /**
-     * @param due until when it is or was to be met
-     * @param settled when it came to its end, or null
+     * @param due the deadline for meeting it
+     * @param settled when it was settled, or null
      */
     public record Condition(
             String text, String state, String due, @Nullable String settled, @Nullable Evidence evidence) {}
 
-    /** @param files those that lie in the proof */
+    /** @param files the files that the proof includes */
     public record Evidence(String text, String by, String at, List<File> files) {}
 
     public record File(String name, String path) {}
 
     /**
-     * @param substitute that somebody else voted for the holder, and who, or null
-     * @param said what it voted, or that it did not
-     * @param conditions that it asks for, each with its day
-     * @param way how the vote was given where nobody cast it on a device: by hand, by phone or by silence; how a recusal came about
-     *     that nobody declared; else null
-     * @param grounds of the vote or of the recusal; those of whoever upheld a claim stand beside it
-     * @param claims that others made for its recusal
+     * @param substitute names the person who voted for the holder, or null
+     * @param said the vote, or that the seat did not vote
+     * @param conditions the conditions that it requests, each with its date
+     * @param way how a vote not cast on a device was given (by show of hands, phone or silence), or how an undeclared
+     *     recusal arose; otherwise null
+     * @param grounds the reason for the vote or recusal; the reasons for upholding a claim are shown with that claim
+     * @param claims requests by others for its recusal
      */
     public record Seat(
             String institution,
@@ -87,9 +87,9 @@ class VotesInWords {
             List<Claim> claims) {}
 
     /**
-     * @param by who asked for the recusal
-     * @param ruled by whom and how, or that nobody did
-     * @param reasons of the ruling, or null
+     * @param by who requested the recusal
+     * @param ruled who ruled and how, or that there was no ruling
+     * @param reasons the reasons for the ruling, or null
      */
     public record Claim(String by, String grounds, String ruled, @Nullable String reasons) {}
 
@@ -116,8 +116,8 @@ class VotesInWords {
     }
 
     /**
-     * @param read those whose ballots the one who asked reads; of others it is told who has voted
-     * @param papers in which the files are that were shown
+     * @param read selects the rounds whose ballots the requester may read; the others show only who has voted
+     * @param papers the proof's documents, which include the evidence files
      */
     List<Vote> of(List<Round> rounds, Predicate<Round> read, List<Paper> papers) {
         Map<UUID, List<FollowedCondition>> set = conditions
@@ -187,7 +187,7 @@ class VotesInWords {
         return reasons.stream().map(it -> it.in(messages, language)).toList();
     }
 
-    /** By seat, who wrote the vote down and when. */
+    /** For each seat that voted by phone, who recorded the vote and when. */
     private Map<UUID, String> byPhone(Round round) {
         return phoned.counted(round).stream()
                 .collect(Collectors.toMap(

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes a proof, file by file. What the format is, {@code proof/README.txt} says, which lies in each. */
+/** Writes a proof, file by file. The format is described in {@code proof/README.txt}, which every proof includes. */
 @Component
 class WriteProof {
 
@@ -50,7 +50,7 @@ class WriteProof {
         this.json = json;
     }
 
-    /** @param percent hears how much is written */
+    /** @param percent receives the progress */
     void to(OutputStream out, Contents contents, IntConsumer percent) throws IOException {
         List<Long> covering = checkpoints.covering(contents.needed());
         ProofZip zip = new ProofZip(out);
@@ -97,7 +97,7 @@ class WriteProof {
         zip.end(Bundled.PROGRAM.bytes(), checkpoints::sign);
     }
 
-    /** Beside those that cover all of it: the last ones of other copies of the application, and those that its minutes print. */
+    /** Adds further checkpoints: the latest ones of other instances, and those printed in the proof's minutes. */
     private void others(Contents contents, AddedCheckpoints signed) throws IOException {
         for (SeenCheckpoint it : checkpoints.ofOthers()) {
             signed.add(it);
@@ -129,7 +129,7 @@ class WriteProof {
     }
 
     private void records(Contents contents, OutputStream lines) {
-        // the value as the entry spells it, so that both are compared letter by letter
+        // the value exactly as the entry spells it, so that both can be compared character by character
         contents.records()
                 .forEach(it -> write(
                         lines, json.writeValueAsString(line(it)).replaceFirst("}$", ",\"value\":") + it.value() + "}"));

@@ -6,7 +6,7 @@ import org.hito.assurance.analysis.Clues;
 import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 
-/** What an address asks for: without days the year until today. */
+/** The query parameters of the red flag list. The default period is the year up to today. */
 record AskedClue(
         @Nullable Clue clue,
         @DateTimeFormat(iso = DateTimeFormat.ISO.DATE) @Nullable LocalDate from,
@@ -20,7 +20,7 @@ record AskedClue(
                 last);
     }
 
-    /** The same for another address. */
+    /** The same filter as a query string. */
     static String query(Clues.Asked asked) {
         return "clue=" + asked.clue() + "&from=" + asked.from() + "&to=" + asked.to();
     }

@@ -34,7 +34,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 
-/** What an auditor looks into first: as lists that lead to their entries, as a sheet and for programs. */
+/** Serves the red flags as a page that links to their audit entries, as CSV and JSON files, and through the REST API. */
 @Controller
 class CluePages {
 
@@ -52,12 +52,12 @@ class CluePages {
             "analysis.clues.firm",
             "analysis.clues.firm.how");
 
-    /** A page does not wait longer for histories that were never looked through, and says so; files and data do. */
+    /** A page waits no longer than this for unscanned streams, and says so. Downloads and the API wait for the complete scan. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private static final Duration UNTIL_WHOLE = Duration.ofDays(1);
 
-    /** @param history that the entry is of */
+    /** @param history the name of the entry's audit stream */
     record Line(
             HistoryLine entry,
             String history,
@@ -66,9 +66,9 @@ class CluePages {
             @Nullable Firm firm) {}
 
     /**
-     * @param before earlier entry of the same history that belongs to it, or null
-     * @param day that it is held against, or null
-     * @param firm that is on both sides, or null where none is looked for
+     * @param before a related earlier entry of the same stream, or null
+     * @param day the date that the entry is compared with, or null
+     * @param firm the firm that is on both sides, or null for other kinds of red flag
      */
     @Schema(name = "Clue")
     record ClueJson(EntryJson entry, @Nullable EntryJson before, @Nullable String day, @Nullable Firm firm) {}
@@ -205,7 +205,7 @@ class CluePages {
                 found.stream().map(it -> it.entry().entry().stream()).distinct().toList());
     }
 
-    /** By what two names were found to mean one firm. */
+    /** The message key that explains how two names were matched to one firm. */
     private static String how(Firm firm) {
         return firm.registered() ? "analysis.clues.firm.registered" : "analysis.clues.firm.named";
     }

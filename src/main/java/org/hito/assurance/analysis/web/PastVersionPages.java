@@ -22,7 +22,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Forms and models as they were in force, beside another version, in words and on the diagram. */
+/** The pages that show past versions of forms and models, and their changes as text and on the diagram. */
 @Controller
 class PastVersionPages {
 
@@ -39,8 +39,8 @@ class PastVersionPages {
     }
 
     /**
-     * @param of key and version, as entries name them; all that there is without it
-     * @param kind of those
+     * @param of the key and version, as audit entries name them; if omitted, all resources are listed
+     * @param kind the kind of resource to list
      */
     @GetMapping("/versions")
     String versions(
@@ -58,7 +58,7 @@ class PastVersionPages {
         Shown shown = versions.show(of.strip(), with);
         Version other = shown.other();
         if (other != null && other.version() > shown.version().version()) {
-            // people read a change forwards in time: what came later is new, and not gone
+            // always compare from the older version to the newer one, so that later additions show as added
             shown = versions.show(
                     shown.thing().key() + ":" + other.version(), shown.version().version());
         }
@@ -80,7 +80,7 @@ class PastVersionPages {
                 .body(source.content());
     }
 
-    /** One for each element, with all that changed there; what was removed stands in the older diagram. */
+    /** One note per element, with all its changes. Removed elements are annotated on the older diagram. */
     private List<DiagramNote> notes(List<Change> changes, boolean removed, Locale locale) {
         return changes.stream()
                 .filter(it -> (it.kind() == Change.Kind.REMOVED) == removed)

@@ -15,14 +15,17 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** PastVersions of forms and models for programs. Any signed-in person may read them: they hold no data of an initiative. */
+/**
+ * The REST endpoint for past versions of forms and models. Any signed-in user may read them, because they contain no
+ * initiative's data.
+ */
 @RestController
 class PastVersionsApi {
 
     /**
-     * @param version the one that brought what was in force
-     * @param comparedWith an older or newer one, or null for the first
-     * @param versions all in which something changed
+     * @param version the version that introduced the content in force
+     * @param comparedWith an older or newer version, or null for the first
+     * @param versions all versions in which something changed
      */
     @Schema(name = "VersionInForce")
     record VersionJson(

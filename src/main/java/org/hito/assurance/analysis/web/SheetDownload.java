@@ -13,7 +13,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Hands what a page shows on as a sheet; that it was taken along is on record. */
+/** Sends a page's table as a CSV download, and records the export in the audit log. */
 @Component
 class SheetDownload {
 
@@ -26,8 +26,8 @@ class SheetDownload {
     }
 
     /**
-     * @param path of the page with all that was asked
-     * @param columns keys of the words above them
+     * @param path the page's path with its query string
+     * @param columns the message keys of the column headings
      */
     void send(
             String path,

@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** How long each step took, on its diagram and as a table: of all initiatives, and of one. */
+/** The pages that show step durations on the diagram and in a table, for all initiatives or for one. */
 @Controller
 class TimePages {
 
@@ -81,7 +81,7 @@ class TimePages {
         return "portfolio/times";
     }
 
-    /** The cases behind the figures, the longest first. */
+    /** The individual executions behind the statistics, longest first. */
     @GetMapping({ALL + "/cases", OF_ONE + "/cases"})
     String cases(
             @PathVariable(required = false) @Nullable String id,
@@ -127,7 +127,7 @@ class TimePages {
                 warning);
     }
 
-    /** With one decimal, so that a sheet calculates with it. */
+    /** Days with one decimal, as a number that a spreadsheet can calculate with. */
     private static @Nullable Double days(@Nullable Duration took) {
         return took == null ? null : Math.round(took.toMinutes() / 144.0) / 10.0;
     }

@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** How long each step took, for programs. */
+/** The REST endpoints for step durations. */
 @RestController
 class TimesApi {
 
@@ -26,9 +26,9 @@ class TimesApi {
     record TimesJson(String model, String name, List<StepJson> steps) {}
 
     /**
-     * @param cases how often the step was left
-     * @param medianSeconds of those, or null where there is none
-     * @param since when the oldest one that waits was reached
+     * @param cases how often the step was completed
+     * @param medianSeconds the median duration of those cases, or null if there are none
+     * @param since when the oldest waiting case reached the step
      */
     @Schema(name = "TimesOfStep")
     record StepJson(

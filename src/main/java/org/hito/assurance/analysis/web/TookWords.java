@@ -8,7 +8,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** How long something took, as people say it: in days, and in hours where that says more. */
+/** Formats a duration in days, or in hours if it is short. */
 @Component("took")
 class TookWords {
 
@@ -25,7 +25,7 @@ class TookWords {
         return took == null ? "–" : say("analysis.took.", took);
     }
 
-    /** "12 d · 2 esperan", for the little room that a picture has. */
+    /** The short form for diagrams: "12 d · 2 esperan". */
     String onPicture(@Nullable Duration took, int waiting) {
         return Stream.of(
                         took == null ? "" : say("analysis.took.brief.", took),

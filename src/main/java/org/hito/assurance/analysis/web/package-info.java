@@ -1,4 +1,4 @@
-/** The analysis as pages, files and data. */
+/** The pages, downloads and REST endpoints of the analysis. */
 @NullMarked
 package org.hito.assurance.analysis.web;
 

@@ -12,10 +12,10 @@ import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.web.util.UriUtils;
 
 /**
- * What an address asks of all histories; empty fields ask nothing.
+ * The query parameters of the audit log search. Empty fields do not filter.
  *
- * @param reading also what auditors read
- * @param about id of the thing or person of which entries tell
+ * @param reading whether to include reads by auditors
+ * @param about the id of the record or person that the entries concern
  */
 record AskedTrail(
         @Nullable String words,
@@ -31,7 +31,7 @@ record AskedTrail(
                 some(words), some(kind), some(person), from, to, Boolean.TRUE.equals(reading), about);
     }
 
-    /** The same for another address. */
+    /** The same criteria as a query string. */
     String query() {
         TrailSearch.Asked asked = asked();
         Map<String, Object> values = new LinkedHashMap<>();

@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The histories for tools that find out how work really went. */
+/** The REST endpoint that exports the audit log for process mining tools. */
 @RestController
 class EventLogApi {
 

@@ -6,7 +6,7 @@ import org.hito.platform.web.ExpensiveExport;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 
-/** The event log of everything, for auditors who read pages. */
+/** Lets auditors download the complete OCEL event log from a page. */
 @Controller
 class EventLogDownload {
 

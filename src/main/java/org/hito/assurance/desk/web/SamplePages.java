@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 
-/** Decisions drawn by a seed, as a page and for programs. */
+/** The page and the REST endpoint for a seeded sample of decisions. */
 @Controller
 class SamplePages {
 

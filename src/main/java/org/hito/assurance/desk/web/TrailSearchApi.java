@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The search over all histories for programs. */
+/** The REST endpoint for searching the audit log. */
 @RestController
 class TrailSearchApi {
 

@@ -28,11 +28,11 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
 
-/** What the search finds as a file: a sheet with one column a fact, or all that was entered as JSON. */
+/** Exports the results of an audit log search: as CSV with one column per field, or as JSON with all data. */
 @Controller
 class TrailSearchExport {
 
-    /** As spreadsheets read it, in the time of the community. */
+    /** A format that spreadsheets can parse, in the community's time zone. */
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
     private static final List<String> COLUMNS =
@@ -106,7 +106,7 @@ class TrailSearchExport {
         entries.write(found, begin(asked, "json", "application/json", response));
     }
 
-    /** What is refused is refused before the file begins. */
+    /** Starts the download. Call it only after all checks that can reject the request. */
     private PrintWriter begin(AskedTrail asked, String format, String type, HttpServletResponse response)
             throws IOException {
         String query = asked.query();

@@ -14,13 +14,13 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** One search over all histories: what is found stands in sentences, each with the history that it is of. */
+/** The page for searching the audit log. It shows each result as a sentence, with its stream. */
 @Controller
 class TrailSearchPages {
 
     /**
-     * @param history that it is of
-     * @param origin network address that it came from, where that is on record
+     * @param history the name of the entry's stream
+     * @param origin the client's network address, if it was logged
      */
     record Found(HistoryLine line, String history, @Nullable Object origin) {}
 

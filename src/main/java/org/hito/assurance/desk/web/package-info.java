@@ -1,4 +1,4 @@
-/** The auditor's search and samples as pages, files and data. */
+/** The pages, downloads and REST endpoints of the auditor's search and samples. */
 @NullMarked
 package org.hito.assurance.desk.web;
 

@@ -2,5 +2,5 @@ package org.hito.assurance.finding.process;
 
 import org.jspecify.annotations.Nullable;
 
-/** What the owner of a finding says to it. */
+/** The owner's answer to a finding. */
 public record AnswerFindingForm(@Nullable String finding, @Nullable String missing, String answer) {}

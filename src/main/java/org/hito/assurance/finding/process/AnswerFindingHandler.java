@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The owner of a finding answers it, and once more where something was missing. */
+/** Handles the task in which the owner answers a finding, or answers again after it was returned. */
 @Component
 class AnswerFindingHandler implements FormHandler<AnswerFindingForm> {
 

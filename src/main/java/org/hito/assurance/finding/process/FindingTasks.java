@@ -13,7 +13,7 @@ import org.hito.workflow.task.TaskSubjects;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** Whoever owns a finding answers it; what was answered goes back to who wrote it. */
+/** Assigns the tasks of a finding: its owner answers it, and its author reviews the answer. */
 @Component
 class FindingTasks implements TaskScopes {
 

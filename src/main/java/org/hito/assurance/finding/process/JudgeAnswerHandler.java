@@ -13,7 +13,7 @@ import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Whoever wrote a finding closes it, or says what is missing. */
+/** Handles the task in which the author closes a finding or returns it with what is missing. */
 @Component
 @Irreversible(value = "confirm.close-finding", field = "decision", option = "CLOSE")
 class JudgeAnswerHandler implements FormHandler<JudgeAnswerForm> {

@@ -1,4 +1,4 @@
-/** The form handlers and the scope of the tasks of {@code audit-finding}. They translate and hold no rule. */
+/** The form handlers and task scope of {@code audit-finding}. They contain no business rules. */
 @NullMarked
 package org.hito.assurance.finding.process;
 

@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What auditors found, for programs; it is answered and closed by tasks. */
+/** The REST endpoints for reading findings. Findings are answered and closed through tasks. */
 @RestController
 @RequestMapping("/api/findings")
 class FindingApi {

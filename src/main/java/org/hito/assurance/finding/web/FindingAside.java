@@ -12,7 +12,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Beside the tasks of a finding: its page, with all that was said, and for auditors the entry that it is about. */
+/** Shows links next to a finding's tasks: to the finding's page and, for auditors, to the audit entry that it concerns. */
 @Component
 class FindingAside implements TaskAside {
 
@@ -34,8 +34,7 @@ class FindingAside implements TaskAside {
         Finding finding = findings.ofTask(task.businessKey());
         List<Line> lines = new ArrayList<>();
         lines.add(new Line(finding.title(), null, "/findings/" + finding.id()));
-        // who answers may not see every history: the page of the finding tells them as much of the entry as they may
-        // read
+        // the owner may not have access to every stream; the finding's page shows as much of the entry as they may read
         if (finding.entry() != null && people.current().has(Role.AUDITOR)) {
             lines.add(new Line(say("finding.entry"), null, finding.entryPath()));
         }

@@ -112,7 +112,7 @@ class FindingPages {
         return "finding/finding";
     }
 
-    /** Whoever reloads the answer to one of these comes back to the finding. */
+    /** Redirects to the finding if the user reloads the response to one of these forms. */
     @GetMapping({"/findings/{id}/owner", "/findings/{id}/review"})
     String back(@PathVariable String id) {
         return "redirect:" + PAGE + FindingApi.of(id);

@@ -5,7 +5,7 @@ import org.hito.assurance.finding.Finding;
 import org.hito.assurance.finding.Findings;
 import org.springframework.stereotype.Component;
 
-/** Lets the page of an entry tell of findings about it, as {@code @findingsAbout}. */
+/** Gives the page of an audit entry the findings about it, as {@code @findingsAbout}. */
 @Component
 public class FindingsAbout {
 
@@ -15,7 +15,7 @@ public class FindingsAbout {
         this.findings = findings;
     }
 
-    /** Those that the reader may read. */
+    /** Returns only the findings that the user may read. */
     public List<Finding> entry(String stream, long seq) {
         return findings.about(stream + "/" + seq);
     }

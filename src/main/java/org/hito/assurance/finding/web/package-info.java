@@ -1,4 +1,4 @@
-/** Findings as pages and for programs. */
+/** The pages and REST endpoints for findings. */
 @NullMarked
 package org.hito.assurance.finding.web;
 

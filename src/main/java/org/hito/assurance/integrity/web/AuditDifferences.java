@@ -27,21 +27,21 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.context.request.ServletRequestAttributes;
 
-/** What tables and trail tell differently, in words. */
+/** Describes, for display, the differences between database records and the audit log. */
 @Component
 public class AuditDifferences {
 
     /**
-     * A thing that shows other values than its history.
+     * A record whose values differ from the audit log.
      *
-     * @param history name of what the history is about
-     * @param spoiled whether its entry is not as it was written either, so that neither can be relied on
-     * @param said what the history tells of it, for auditors, or null; also where it is spoiled
-     * @param path of the page that shows it with both values, for auditors, or null
+     * @param history the name of the subject of its audit stream
+     * @param spoiled whether its audit entry was also tampered with, so that neither can be trusted
+     * @param said the audit log's description of it, for auditors, or null; set even if the entry was tampered with
+     * @param path the page that shows both values, for auditors, or null
      */
     public record Thing(String kind, String history, boolean spoiled, @Nullable String said, @Nullable String path) {}
 
-    /** @param more how many there are besides */
+    /** @param more the number of further records */
     public record Things(List<Thing> first, int more) {}
 
     private static final int MOST = 10;
@@ -69,13 +69,13 @@ public class AuditDifferences {
     }
 
     /**
-     * What a page shows otherwise than its history.
+     * The differences between a page's records and the audit log.
      *
-     * @param lines both values, for auditors; others learn only that there are some
+     * @param lines both values, for auditors; others learn only that differences exist
      */
     public record Shown(boolean any, List<Line> lines) {}
 
-    /** For auditors the records of the page are compared as it is opened, for others the last comparison tells. */
+    /** For auditors, the page's records are compared when it is opened. Others get the result of the last comparison. */
     public Shown on(String page) {
         if (isRefused() && !audits()) {
             return new Shown(false, List.of());
@@ -90,7 +90,10 @@ public class AuditDifferences {
         return new Shown(!found.isEmpty(), audits && !found.isEmpty() ? words.lines(List.copyOf(found)) : List.of());
     }
 
-    /** Some of what the last comparison found, of each kind one before there are two. What differs in several values is one thing. */
+    /**
+     * A selection from the last comparison, taking one record of each kind before a second. A record with several differing
+     * values counts once.
+     */
     public Things things() {
         Map<List<Object>, Difference> things = new LinkedHashMap<>();
         known.all().forEach(it -> things.putIfAbsent(List.of(it.kind(), it.stream(), it.seq(), text(it.path())), it));
@@ -126,7 +129,7 @@ public class AuditDifferences {
         return audits() ? words.lines(alarm.differences()) : List.of();
     }
 
-    /** Whoever may not see a thing learns nothing of it, neither that it is there nor that it was changed. */
+    /** Whether access to the page was denied. The user must then learn neither that the record exists nor that it was changed. */
     private static boolean isRefused() {
         HttpServletResponse answer =
                 RequestContextHolder.getRequestAttributes() instanceof ServletRequestAttributes asked

@@ -12,13 +12,13 @@ import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verdict on a stream.
+ * The result of verifying an audit stream.
  *
  * @param whole whether there are neither problems nor differences
- * @param problems which entries do not fit, and how
- * @param mended what did not fit once and was put back
- * @param differences records and process steps that differ from the entries; left out if there are none
- * @param stepsProvenSince when older process steps were first recorded; left out if there are none
+ * @param problems the entries that failed verification, and why
+ * @param mended entries that failed earlier and have been restored
+ * @param differences records and process steps that differ from the entries; omitted if there are none
+ * @param stepsProvenSince when older process steps were first recorded; omitted if there are none
  */
 record VerdictJson(
         String stream,
@@ -30,8 +30,8 @@ record VerdictJson(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable OffsetDateTime stepsProvenSince) {
 
     /**
-     * @param found when it did not fit
-     * @param mended when it was found to fit again
+     * @param found when the entry failed verification
+     * @param mended when it passed again
      */
     record Mended(long seq, Flaw flaw, OffsetDateTime found, @Nullable OffsetDateTime mended) {}
 

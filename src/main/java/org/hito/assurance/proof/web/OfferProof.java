@@ -11,16 +11,19 @@ import org.hito.identity.People;
 import org.springframework.stereotype.Component;
 import org.springframework.ui.Model;
 
-/** A proof is prepared first, so that its hash stands on the page before it is taken away. */
+/**
+ * The shared controller logic for downloading a proof. The proof is prepared first, so that the page can show its hash
+ * before the download.
+ */
 @Component
 class OfferProof {
 
     /**
-     * Where things lie.
+     * The URLs of a proof.
      *
-     * @param about page of what is proved
-     * @param page that offers the proof
-     * @param file the proof itself
+     * @param about the page of its subject
+     * @param page the page that offers the proof
+     * @param file the download
      */
     record Paths(String about, String page, String file) {
 
@@ -55,7 +58,7 @@ class OfferProof {
         return "redirect:" + paths.page;
     }
 
-    /** Who may is asked again before: somebody may have been recused since it was prepared. */
+    /** The permission is checked again before this call, because the user may have been recused since the proof was prepared. */
     void take(Paths paths, Proof proof, HttpServletResponse response) throws IOException {
         Kept kept = shelf.find(people.current().id(), paths.about).orElse(null);
         send.to(response, paths.about, proof, kept == null ? null : kept.file());

@@ -3,7 +3,7 @@ package org.hito.assurance.proof.web;
 import org.hito.assurance.desk.DecisionSample;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** A sample has no id: its addresses name what it is drawn by. */
+/** Builds the URLs of a sample's proof. A sample has no id, so they contain its criteria. */
 final class PathsOfSample {
 
     private PathsOfSample() {}

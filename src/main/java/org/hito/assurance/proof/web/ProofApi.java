@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Proofs as one file each. */
+/** The REST endpoints that download proofs as ZIP files. */
 @RestController
 class ProofApi {
 

@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 
-/** Offers the proof of a decision, of an initiative and of everything. */
+/** The pages that offer the proof of a decision, an initiative or the whole community. */
 @Controller
 class ProofPages {
 

@@ -14,7 +14,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** A sample with its files, for auditors who read pages and for programs. */
+/** Downloads a sample of decisions with its files, from a page or through the REST API. */
 @RestController
 class SampleDownload {
 

@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Offers a sample of decisions with their files, as other proofs are offered. */
+/** The pages that prepare and offer the proof of a sample of decisions. */
 @Controller
 class SampleProofPages {
 
