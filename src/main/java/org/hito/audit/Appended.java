@@ -9,7 +9,7 @@ import org.hito.audit.Checkpoints.Signer;
 import org.hito.audit.commit.CommitCheck;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** What commits have appended since the last checkpoint, and which copies of the application signed it. */
+/** The commits appended since the last checkpoint, and the instances that signed them. */
 final class Appended {
 
     private final ToLongFunction<String> proved;
@@ -27,10 +27,10 @@ final class Appended {
     }
 
     /**
-     * An alarm with the place from which on all has to be signed for its stream to be right again. Where commits were not signed until now,
-     * all that is there goes without.
+     * Adds to an alarm the position after which all entries must be signed for the stream to be valid again. If commits were
+     * not signed until now, existing entries need no signature.
      *
-     * @param there number of the last entry that is there or was noted
+     * @param there the number of the last entry that exists or was noted
      */
     TrailAlarm told(TrailAlarm alarm, long there) {
         return !alarm.stands() || alarm.signedAfter() != null || alarm.stream().equals(TrailAlarm.CHECKPOINTS)
@@ -38,7 +38,7 @@ final class Appended {
                 : alarm.signedAfter(Math.min(proved.applyAsLong(alarm.stream()), there));
     }
 
-    /** All that were met by now. */
+    /** All signers seen so far. */
     List<Signer> signers(Instant now) {
         List<Signer> met = new ArrayList<>(before);
         check.signers().forEach((key, commit) -> {
@@ -49,7 +49,7 @@ final class Appended {
         return List.copyOf(met);
     }
 
-    /** Whether somebody has signed whom no checkpoint tells yet. */
+    /** Whether there is a signer that no checkpoint lists yet. */
     boolean byOthers() {
         return signers(Instant.EPOCH).size() > before.size();
     }

@@ -4,15 +4,15 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A chain of entries of its own, so that writers do not wait for strangers. */
+/** A separate hash chain within the audit log, so that unrelated writers do not block each other. */
 public record AuditStream(String name) {
 
     private static final String INITIATIVE = "initiative:";
 
-    /** Sign-ins, people, reads, refusals. */
+    /** Sign-ins, people, reads and rejected requests. */
     public static final AuditStream SYSTEM = new AuditStream("system");
 
-    /** What forms and models are: short, so that whoever proves by which one something was asked can bring all of it. */
+    /** The hashes of forms and models. The stream is short, so that a proof of which version was used can include all of it. */
     public static final AuditStream MODELS = new AuditStream("models");
 
     /** Everything about an initiative, its rounds, ballots and projects included. */
@@ -20,7 +20,7 @@ public record AuditStream(String name) {
         return new AuditStream(INITIATIVE + id);
     }
 
-    /** The initiative that it is about, if it is about one. */
+    /** The stream's initiative, if it has one. */
     public Optional<UUID> initiative() {
         return name.startsWith(INITIATIVE)
                 ? Optional.of(UUID.fromString(name.substring(INITIATIVE.length())))

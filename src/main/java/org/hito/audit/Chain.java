@@ -9,7 +9,7 @@ import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.ObjectMapper;
 
-/** The arithmetic of the chain: {@code hash = SHA-256(prev || canonical JSON of the leaf)}, RFC 8785. */
+/** Computes the hashes of the audit chain: {@code hash = SHA-256(prev || canonical JSON of the leaf)}, RFC 8785. */
 final class Chain {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -24,7 +24,7 @@ final class Chain {
         }
     }
 
-    /** Of a value of any type; the canonical form knows whole objects and lists only. */
+    /** The canonical JSON of a value of any type. The library accepts only objects and arrays. */
     static String canonicalValue(@Nullable Object value) {
         String list = canonical(Collections.singletonList(value));
         return list.substring(1, list.length() - 1);

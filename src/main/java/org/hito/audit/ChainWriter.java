@@ -22,8 +22,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 
 /**
- * Appends entries to their streams: the heads are locked in order of their names, then each stream's entries, values and new
- * head go to the database in one statement, signed with a key that lies elsewhere.
+ * Appends entries to their audit streams. It locks the stream heads in name order, then writes each stream's entries, values
+ * and new head in one statement, signed with a key that is stored outside the database.
  */
 @Component
 class ChainWriter {
@@ -70,7 +70,7 @@ class ChainWriter {
         queuedEvents = Set.copyOf(events);
     }
 
-    /** Answers how far the streams go once this has been committed. */
+    /** Returns the positions that the streams will have after the commit. */
     List<Step> append(List<Pending> pending) {
         if (pending.isEmpty()) {
             return List.of();

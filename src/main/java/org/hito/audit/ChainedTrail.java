@@ -16,7 +16,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Collects entries per transaction and chains them just before commit; after it, where they ended is noted outside. */
+/**
+ * Collects a transaction's audit entries and appends them to their chains just before the commit. After the commit, it notes
+ * the new stream heads outside the database.
+ */
 @Component
 class ChainedTrail implements Trail, Trail.EngineHistory {
 
@@ -53,13 +56,13 @@ class ChainedTrail implements Trail, Trail.EngineHistory {
         }
     }
 
-    /** Chains what was recorded so far without waiting for the commit, for whoever has to find it in the database. */
+    /** Writes the entries recorded so far without waiting for the commit, for code that must find them in the database. */
     @Override
     public void write() {
         pending().write();
     }
 
-    /** What the process does is signed by the process; who caused it stands in the data. */
+    /** An automatic action is attributed to the process. The user who triggered it is stored in the entry's data. */
     private Pending signed(TrailEntry entry, Actor actor) {
         var at = clock.instant();
         return actor.kind() == Actor.Kind.PROCESS && actor.person() != null
@@ -90,7 +93,7 @@ class ChainedTrail implements Trail, Trail.EngineHistory {
         static final Mark START = new Mark(0, 0, 0, Map.of(), List.of());
     }
 
-    /** Ordered last, so that what other synchronisations record before commit is still taken. */
+    /** Ordered last, so that it includes entries that other synchronisations record before the commit. */
     private class Collector implements TransactionSynchronization {
 
         private final List<Pending> entries = new ArrayList<>();

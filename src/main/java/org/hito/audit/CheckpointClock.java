@@ -10,8 +10,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Makes a checkpoint at the start, every hour and at the end and sends it on, and looks through everything every hour.
- * A run that did not come to its end is told: what it wrote last is proved by files alone that whoever writes there can cut.
+ * Creates and publishes a checkpoint at startup, every hour and at shutdown, and verifies the audit log and the records
+ * every hour. It logs an unclean shutdown, because the last entries before one are proved only by files that anyone with
+ * write access could truncate.
  */
 @Component
 class CheckpointClock implements SmartLifecycle {
@@ -45,7 +46,7 @@ class CheckpointClock implements SmartLifecycle {
         this.hold = hold;
     }
 
-    /** Pages are served after it has begun, and no longer once it ends. */
+    /** Starts before the web server and stops after it. */
     @Override
     public int getPhase() {
         return 0;
@@ -83,7 +84,7 @@ class CheckpointClock implements SmartLifecycle {
         }
     }
 
-    /** A database or a place that does not answer keeps nobody from ending. */
+    /** Waits only a limited time, so that an unresponsive database or copy destination cannot block the shutdown. */
     @Override
     public void stop() {
         running = false;
@@ -110,7 +111,7 @@ class CheckpointClock implements SmartLifecycle {
         return running;
     }
 
-    /** Tests let others rest while they run; this goes on until the end. */
+    /** Tests pause idle application contexts, but this bean must run until shutdown. */
     @Override
     public boolean isPauseable() {
         return false;

@@ -32,7 +32,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Checkpoints as numbered files that are written once and never changed, and the key beside them. */
+/** Stores checkpoints as numbered, write-once files, together with their signing key. */
 final class CheckpointFiles {
 
     private static final int DIGITS = 8;
@@ -41,7 +41,7 @@ final class CheckpointFiles {
     private final Path key;
     private final JsonMapper json;
 
-    /** What was last found to be right, so that the next reading begins there. */
+    /** The last checkpoints that were verified. The next read starts there. */
     private volatile @Nullable LastCheckpoints known;
 
     CheckpointFiles(Path data, JsonMapper json) {
@@ -54,7 +54,7 @@ final class CheckpointFiles {
         return data.toAbsolutePath().normalize().resolve("checkpoints");
     }
 
-    /** Whether any were ever made here. */
+    /** Whether any checkpoint was ever created in this folder. */
     boolean exist() {
         return Files.exists(key);
     }
@@ -90,13 +90,13 @@ final class CheckpointFiles {
     }
 
     /**
-     * What is to be compared.
+     * The checkpoints to verify the audit log against.
      *
-     * @param run the last that lists all streams and those after it; null where there is none that can be read
-     * @param seen where they saw streams; those that followed a check prove all before them
-     * @param flaws what is wrong with the files themselves
-     * @param changed numbers of those that were changed since they were signed
-     * @param last highest number of a file, readable or not
+     * @param run the last full checkpoint and those after it; null if none can be read
+     * @param seen the stream heads that they recorded; a checkpoint made after a verification proves all earlier ones
+     * @param flaws problems with the files themselves
+     * @param changed the numbers of the files that were changed after signing
+     * @param last the highest file number, readable or not
      */
     record Reading(
             @Nullable LastCheckpoints run,
@@ -110,8 +110,9 @@ final class CheckpointFiles {
         }
 
         /**
-         * Number of the last entry of each stream that no commit has to have signed. After the first checkpoint that tells who signs all
-         * have; where files are missing or changed, which is an alarm already, it begins anew.
+         * For each stream, the number of the last entry that needs no commit signature. All entries after the first
+         * checkpoint that lists signers need one. If files are missing or changed, which already raises an alarm, the
+         * requirement starts anew.
          */
         ToLongFunction<String> proved() {
             if (run == null) {
@@ -131,7 +132,7 @@ final class CheckpointFiles {
             return stream -> proved.getOrDefault(stream, strict ? 0 : Long.MAX_VALUE);
         }
 
-        /** Copies of the application that were met until then. */
+        /** The instances that have signed commits so far. */
         List<Signer> signers() {
             return run == null ? List.of() : run.last().signers();
         }
@@ -143,7 +144,10 @@ final class CheckpointFiles {
         }
     }
 
-    /** Each has to name the one before, back to the last that lists all streams after a check, or to what was found right before. */
+    /**
+     * Reads the checkpoints and checks that each refers to its predecessor, back to the last verified full checkpoint or to
+     * the last one that was already checked.
+     */
     Reading read() {
         LastCheckpoints before = known;
         List<Path> files = newestFirst();
@@ -201,15 +205,15 @@ final class CheckpointFiles {
         return new Reading(run, seen, flaws, changed, last);
     }
 
-    /** From the last one that lists all streams on, each of them. */
+    /** Reads all checkpoints since the last full one, ignoring earlier results. */
     Reading readAnew() {
         known = null;
         return read();
     }
 
     /**
-     * Numbers of all that are no longer as they were signed, or are missing though a later one names them. A reading goes back no further than
-     * to the last that lists all streams, and would not see them.
+     * The numbers of all checkpoints that were changed after signing, or are missing although a later one refers to them. A
+     * normal read stops at the last full checkpoint and would not see them.
      */
     List<Long> changed() {
         Map<Long, SignedCheckpoint> right = new TreeMap<>();
@@ -226,7 +230,7 @@ final class CheckpointFiles {
             }
         }
         right.forEach((number, it) -> {
-            // a changed one has its number already
+            // a changed file is already listed
             if (!hashes.contains(it.previous()) && !changed.contains(number - 1)) {
                 changed.add(number - 1);
             }
@@ -234,7 +238,7 @@ final class CheckpointFiles {
         return changed;
     }
 
-    /** Whether the one with this number is as it was signed here, whatever it was in between. */
+    /** Whether this checkpoint is currently as it was signed here, even if it was changed in between. */
     boolean stands(long number) {
         SignedCheckpoint found = Files.exists(file(number)) ? read(file(number)) : null;
         return found != null
@@ -242,7 +246,7 @@ final class CheckpointFiles {
                 && found.publicKey().equals(publicKey());
     }
 
-    /** Null for one that was changed since it was signed. */
+    /** Returns null if the file was changed after signing. */
     @Nullable
     SignedCheckpoint read(Path file) {
         try {
@@ -261,7 +265,7 @@ final class CheckpointFiles {
         return Files.exists(file(number)) ? Optional.of(seen(content(number))) : Optional.empty();
     }
 
-    /** As it was signed. */
+    /** The file's exact content. */
     String content(long number) {
         try {
             return Files.readString(file(number));
@@ -282,7 +286,7 @@ final class CheckpointFiles {
         return key().publicKey();
     }
 
-    /** With the key of the checkpoints; what they state themselves begins otherwise. */
+    /** Signs a text with the checkpoint key. Checkpoint statements begin differently, so the two cannot be confused. */
     byte[] sign(String words) {
         return Base64.getDecoder().decode(key().sign(words));
     }
@@ -307,7 +311,7 @@ final class CheckpointFiles {
         return new SignedCheckpoint(hash(words), key.publicKey(), json.readTree(words));
     }
 
-    /** Read anew each time: a folder that is lost while Hito runs takes the key with it. */
+    /** Read each time, because the key is lost with its folder if that disappears while Hito runs. */
     private CheckpointKey key() {
         return CheckpointKey.readOrCreate(key);
     }

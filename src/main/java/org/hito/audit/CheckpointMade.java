@@ -5,14 +5,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The last checkpoint, told every hour, for whoever takes it out of this server.
+ * The hourly event with the latest checkpoint, for listeners that copy it off this server.
  *
- * @param hash SHA-256 (hex) of the signed statement
- * @param files of all checkpoints by now, newest first
+ * @param hash the SHA-256 (hex) of the signed statement
+ * @param files all checkpoint files so far, newest first
  */
 public record CheckpointMade(long number, Instant at, String hash, List<Path> files) {
 
-    /** Whether a place for copies is an address that mail goes to. */
+    /** Whether a copy destination is an email address. */
     public static boolean isMail(String place) {
         return place.matches("[^/\\\\@\\s]+@[^/\\\\@\\s]+");
     }

@@ -25,8 +25,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Signed statements of where every stream stands, in files outside the database. One is signed only after the streams were shown
- * to continue the one before and all that was noted since; a stream that does not is marked from then on, and the rest is signed.
+ * Creates and reads checkpoints: signed statements of every audit stream's head, stored in files outside the database.
+ * Before signing, each stream is verified to continue from the previous checkpoint and from all heads noted since. A stream
+ * that fails gets an alarm, and the others are still signed.
  */
 @Component
 public class Checkpoints {
@@ -68,14 +69,14 @@ public class Checkpoints {
     public record Checkpoint(long number, Instant at, String hash) {}
 
     /**
-     * A copy of the application that writes the trail, as a checkpoint first met it.
+     * An instance that writes to the audit log, as a checkpoint first saw it.
      *
-     * @param stream history in which it was met
-     * @param seq number of the first entry there that it signed
+     * @param stream the stream in which it was first seen
+     * @param seq the number of the first entry that it signed there
      */
     public record Signer(String publicKey, Instant since, String stream, long seq) {}
 
-    /** What was ever found not to continue, since the first checkpoint. */
+    /** All alarms raised since the first checkpoint. */
     public List<TrailAlarm> alarms() {
         return alarms;
     }
@@ -84,23 +85,26 @@ public class Checkpoints {
         return alarms.stream().filter(it -> it.stream().equals(stream.name())).toList();
     }
 
-    /** Of this copy of the application. */
+    /** The public key of this instance. */
     public String publicKey() {
         return files.publicKey();
     }
 
-    /** Copies of the application that write the trail, as far as checkpoints have met them. */
+    /** The instances that write to the audit log, as far as checkpoints have seen them. */
     public List<Signer> signers() {
         return signers;
     }
 
-    /** When all was last held against the checkpoints, and signed. */
+    /** When the streams were last verified against the checkpoints and signed. */
     @Nullable
     Instant last() {
         return looked;
     }
 
-    /** The application begins to run. Answers the last checkpoint if it was running then as well, and has not signed what it wrote last. */
+    /**
+     * Called at startup. Returns the last checkpoint if the previous run did not shut down cleanly, and so did not sign its
+     * last entries.
+     */
     Optional<Checkpoint> begin() {
         LastCheckpoints before = files.read().run();
         running = true;
@@ -110,28 +114,28 @@ public class Checkpoints {
                 .map(SignedCheckpoint::told);
     }
 
-    /** The last checkpoint of this run. */
+    /** Creates the final checkpoint at shutdown. */
     Checkpoint end() {
         running = false;
         return make();
     }
 
-    /** The last checkpoint, made now if something has been committed since. */
+    /** Returns the latest checkpoint, creating one if anything has been committed since. */
     public Checkpoint make() {
         return make(List.of(), Set.of());
     }
 
-    /** The last checkpoint if it names where a stream stands now, or one that does: for a paper that prints it. */
+    /** Returns a checkpoint that lists the stream's current head, creating one if needed. For documents that print it. */
     public Checkpoint naming(AuditStream stream) {
         return make(List.of(), Set.of(), stream.name());
     }
 
     /**
-     * Numbers of the checkpoints that first saw these streams as far as that, lowest first; one is made where there is none. Of many
-     * streams it is the last that lists all, and those after it. A stream that is known to be broken is signed no longer: they do
-     * not reach.
+     * Returns the numbers of the first checkpoints that cover these entries, in ascending order, creating one if needed. For
+     * many streams it returns the last full checkpoint and those after it. A stream that is known to be broken is no longer
+     * signed, so it may not be covered.
      *
-     * @param wanted number of the last entry by stream
+     * @param wanted the number of the last entry to cover, by stream
      */
     public List<Long> covering(Map<String, Long> wanted) {
         if (!files.read().reaches(wanted)) {
@@ -141,9 +145,9 @@ public class Checkpoints {
     }
 
     /**
-     * Number of the last entry of a stream before that one which is still as it was noted outside the database, with all that lead to it; 0
-     * where there is none. Whoever writes a history anew from some entry on leaves nothing wrong but what was noted: all after the last that
-     * fits may be false.
+     * Returns the last entry before {@code seq} that, with all its predecessors, still matches a head noted outside the
+     * database; 0 if there is none. If a stream was rewritten from some entry on, only the noted heads reveal it, so every
+     * later entry may be forged.
      */
     public long provedBefore(String stream, long seq) {
         return now(() -> proved(stream, seq));
@@ -160,7 +164,7 @@ public class Checkpoints {
         return Math.min(Math.max(signed.seq(), seen), continuity.wholeUntil(stream, noted));
     }
 
-    /** Looked for once: later checkpoints do not list a stream that is broken, and they become many. */
+    /** Searched only once, because later checkpoints do not list a broken stream and their number keeps growing. */
     private Pin lastSigned(String stream, long before) {
         for (Path file : files.newestFirst()) {
             SignedCheckpoint signed = files.read(file);
@@ -176,17 +180,17 @@ public class Checkpoints {
         return files.numbered(number).orElseThrow();
     }
 
-    /** The last ones of other copies of the application. */
+    /** The latest checkpoints of other instances. */
     public List<SeenCheckpoint> ofOthers() {
         return remembered.ofOthers(files.publicKey()).stream().map(files::seen).toList();
     }
 
-    /** One that is known by its number and hash, as signed minutes print them; another copy may have made it. */
+    /** Finds a checkpoint by the number and hash that signed minutes print. Empty if another instance made it. */
     public Optional<SeenCheckpoint> find(long number, String hash) {
         return files.numbered(number).filter(it -> it.hash().equals(hash));
     }
 
-    /** All that were made here, newest first. */
+    /** The files of all checkpoints made by this instance, newest first. */
     List<Path> files() {
         return files.newestFirst();
     }
@@ -197,9 +201,10 @@ public class Checkpoints {
     }
 
     /**
-     * Keeps what a check has found besides. Its connection comes before its turn, or all could wait for one another.
+     * Creates a checkpoint that also stores the alarms of a verification. It takes a connection before the lock, to avoid a
+     * deadlock.
      *
-     * @param whole streams that are right again: their alarms say so from now on, and they are signed again
+     * @param whole streams that are valid again: their alarms are resolved, and they are signed again
      */
     Checkpoint make(List<TrailAlarm> found, Set<String> whole) {
         return make(found, whole, null);
@@ -209,12 +214,12 @@ public class Checkpoints {
         return now(() -> Objects.requireNonNull(transaction.execute(status -> next(found, whole, named))));
     }
 
-    /** What is checked and signed is what stands now: who reads an earlier day would miss all that came later. */
+    /** Runs the work on current data, because an as-of read would miss all later entries. */
     <T> T now(Supplier<T> work) {
         return PastMoment.read() == null ? work.get() : Objects.requireNonNull(aside.execute(status -> work.get()));
     }
 
-    /** Numbers up to this one belong to checkpoints that lie elsewhere, and are not given out again. */
+    /** Reserves the numbers up to this one, which belong to checkpoints stored elsewhere. */
     synchronized void goOnAfter(long number) {
         taken = number;
     }
@@ -224,8 +229,7 @@ public class Checkpoints {
         Reading reading = files.read();
         Set<Flaw> flaws = remembered.flaws(reading, taken);
         LastCheckpoints run = reading.run();
-        // with a flaw nothing is taken for granted: all is checked from the first entry, and every stream is listed
-        // again
+        // after a flaw nothing is trusted: every stream is verified from its first entry and listed again
         LastCheckpoints known = run != null && run.last().checked() && flaws.isEmpty() ? run : null;
         Pins pins = pins(reading);
         Appended appended = new Appended(jdbc, reading);
@@ -265,7 +269,7 @@ public class Checkpoints {
         return signed;
     }
 
-    /** What is to be signed. */
+    /** The state to sign. */
     private record Standing(Instant at, Map<String, Pin> heads, List<TrailAlarm> alarms, List<Signer> signers) {}
 
     /** What was appended since the last checkpoint. */
@@ -273,7 +277,10 @@ public class Checkpoints {
         return new Appended(jdbc, files.read());
     }
 
-    /** Lists what moved since, and all streams only now and then: what is written grows with what happens, not with their number. */
+    /**
+     * Lists only the streams that changed, and all streams only occasionally, so that storage grows with activity and not
+     * with the number of streams.
+     */
     private Checkpoint sign(Reading reading, @Nullable LastCheckpoints known, Standing now, @Nullable String named) {
         if (known == null) {
             return write(reading, now, null, now.heads);
@@ -308,12 +315,12 @@ public class Checkpoints {
         return signed.told();
     }
 
-    /** All that was noted outside the database and is not yet proved by a later checkpoint. */
+    /** All heads noted outside the database that no later checkpoint proves yet. */
     synchronized Pins pins() {
         return pins(files.read());
     }
 
-    /** The same after every file that it rests on was read again; what is wrong with one is an alarm from then on. */
+    /** The same, after reading all underlying files again. A damaged file raises an alarm. */
     Pins pinsReadAnew() {
         Instant now = clock.instant();
         List<TrailAlarm> changed = files.changed().stream()
@@ -327,7 +334,7 @@ public class Checkpoints {
         return pins();
     }
 
-    /** A checkpoint that was changed is right again once it is as it was signed: nobody else has the key. */
+    /** Whether a changed checkpoint has been restored. A valid signature proves this, because only Hito has the key. */
     private boolean putBack(TrailAlarm alarm) {
         return alarm.stands()
                 && alarm.flaw() == Flaw.CHECKPOINT_CHANGED

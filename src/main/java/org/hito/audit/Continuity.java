@@ -15,7 +15,10 @@ import org.hito.audit.commit.CommitCheck;
 import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Whether streams go on from where they were seen: the entry of then still stands, and a chain leads from it to the head. */
+/**
+ * Verifies that audit streams continue from their previously noted heads: that entry is unchanged, and an unbroken chain
+ * leads from it to the current head.
+ */
 final class Continuity {
 
     private final JdbcTemplate jdbc;
@@ -35,11 +38,11 @@ final class Continuity {
     }
 
     /**
-     * Streams that do not go on, each with its first flaw.
+     * Returns an alarm for each broken stream, with its first flaw.
      *
-     * @param known where the last checkpoint that followed a check saw them; a stream that it does not know is checked whole
-     * @param pins all that was noted since, read before the heads
-     * @param marked streams that are known to be broken
+     * @param known the heads in the last verified checkpoint; a stream that is not among them is verified completely
+     * @param pins all heads noted since, read before the current heads
+     * @param marked streams that are already known to be broken
      */
     List<TrailAlarm> breaks(
             Map<String, Pin> known,
@@ -65,7 +68,7 @@ final class Continuity {
         return breaks;
     }
 
-    /** The first entry that is gone, or the one that another stands for. */
+    /** The first entry that is missing or was replaced. */
     private Problem replaced(String stream, Pin seen) {
         Long last = jdbc.queryForObject(
                 "SELECT coalesce(max(seq), 0) FROM audit_entry WHERE stream = ?", Long.class, stream);
@@ -74,7 +77,7 @@ final class Continuity {
                 : new Problem(seen.seq(), Flaw.CHECKPOINT_DIFFERS);
     }
 
-    /** The last of the noted entries that still stands as it was noted, or 0. */
+    /** The last noted entry that is unchanged, or 0. */
     long lastStanding(String stream, Map<Long, Set<String>> noted) {
         Map<Long, String> standing = standing(stream, noted.keySet());
         return noted.entrySet().stream()
@@ -88,7 +91,7 @@ final class Continuity {
         return lastStanding(stream, Map.of(seen.seq(), Set.of(seen.hash()))) == seen.seq();
     }
 
-    /** Number of the entry before the first that does not fit. */
+    /** The number of the last entry before the first invalid one. */
     long wholeUntil(String stream, Pins pins) {
         return new StreamWalk(jdbc, json, stream, pins, Pin.START, new CommitCheck(jdbc, it -> Long.MAX_VALUE))
                 .problems().stream()
@@ -109,7 +112,10 @@ final class Continuity {
         return standing;
     }
 
-    /** Of what was noted of a broken stream, all that it lacks now and the last that it has: those that it has are proved by that one. */
+    /**
+     * Selects the noted heads of a broken stream to retain: all that no longer match, and the last that does, which proves
+     * the earlier ones.
+     */
     Map<Long, Set<String>> toKeep(String stream, NavigableMap<Long, Set<String>> noted) {
         Map<Long, String> standing = standing(stream, noted.keySet());
         Map<Long, Set<String>> kept = new TreeMap<>();
@@ -124,7 +130,7 @@ final class Continuity {
         return kept;
     }
 
-    /** Streams in which something else stands than was seen, or nothing. */
+    /** The streams whose noted head entry was replaced or deleted. */
     Set<String> replaced(Map<String, Pin> known) {
         return new TreeSet<>(jdbc.queryForList(
                 """

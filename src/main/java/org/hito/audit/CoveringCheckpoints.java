@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the checkpoints that first saw some streams as far as wanted: they stay the same whatever comes after them. Among those that
- * list all streams the search halves what is left; between two of them it reads one after the other, and none twice.
+ * Finds the earliest checkpoints that cover given entries, so that the result never changes later. It uses binary search
+ * over the full checkpoints, and reads the incremental ones between two of them in sequence, each only once.
  */
 final class CoveringCheckpoints {
 
-    /** More streams are not looked for one by one. */
+    /** With more streams than this, they are not searched individually. */
     private static final int FEW = 20;
 
     private final CheckpointFiles files;
@@ -41,13 +41,13 @@ final class CoveringCheckpoints {
     }
 
     /**
-     * @param whole number of the last one that lists all streams
-     * @param saw those of the wanted ones that it lists as far as that
-     * @param broken those that it marks, and does not list
+     * @param whole the number of the last full checkpoint
+     * @param saw the wanted streams that it covers far enough
+     * @param broken the streams that it marks as broken and does not list
      */
     private record Found(long whole, String key, Set<String> saw, Set<String> broken) {}
 
-    /** Lowest first. Of many streams, and where one is never listed, the last that lists all and those after it. */
+    /** In ascending order. For many streams, or if one is never listed, returns the last full checkpoint and those after it. */
     List<Long> numbers() {
         Set<Integer> places = wanted.size() > FEW ? null : first();
         if (places != null) {
@@ -60,7 +60,7 @@ final class CoveringCheckpoints {
                 .toList();
     }
 
-    /** One that lists several of them stands for all of these. Null where one of them is listed nowhere. */
+    /** One checkpoint may cover several of the streams. Returns null if a stream is listed in none. */
     private @Nullable Set<Integer> first() {
         int ours = firstFrom(0, it -> found(it).key.equals(key));
         Set<Integer> places = new TreeSet<>();
@@ -82,7 +82,7 @@ final class CoveringCheckpoints {
         return streams.stream().allMatch(it -> found.saw.contains(it) || found.broken.contains(it));
     }
 
-    /** The one by which all have been listed, or -1. */
+    /** The index of the checkpoint by which all streams have been listed, or -1. */
     private int lastToAppear(Set<String> streams, int from, int end) {
         Set<String> missing = new HashSet<>(streams);
         for (int i = from; i <= end && i < all.size(); i++) {
@@ -94,7 +94,10 @@ final class CoveringCheckpoints {
         return -1;
     }
 
-    /** The first place that it holds for, which it does for all later ones; behind the last where there is none. */
+    /**
+     * Binary search for the first index at which the predicate holds; it must also hold for all later ones. Returns the
+     * list's size if there is none.
+     */
     private int firstFrom(int start, IntPredicate holds) {
         int after = start;
         int enough = all.size();
@@ -109,7 +112,7 @@ final class CoveringCheckpoints {
         return enough;
     }
 
-    /** Place of the last one up to here that lists all streams. */
+    /** The index of the last full checkpoint at or before this one. */
     private int whole(int place) {
         long number = found(place).whole;
         int whole = place;
@@ -137,7 +140,7 @@ final class CoveringCheckpoints {
         return new Found(signed.whole(), signed.publicKey(), saw, TrailAlarm.broken(signed.alarms()));
     }
 
-    /** It says nothing any more, and stands for no other place. */
+    /** A tampered checkpoint covers nothing, and takes its other values from its predecessor. */
     private Found changed(int place) {
         return place == 0
                 ? new Found(0, "", Set.of(), Set.of())

@@ -8,15 +8,15 @@ import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value that its own table and the trail tell differently.
+ * A value that differs between its table and the audit log.
  *
- * @param kind its word is {@code audit.record.<kind>}
- * @param ids what names the record, by field of the entry
- * @param field of the entry that holds the value
- * @param trail what was entered, or null for nothing
- * @param table what stands in the table now, or null for nothing
- * @param seq number of the entry in its stream, 0 where there is none
- * @param path page that shows the record, or null where the record is gone
+ * @param kind its label is {@code audit.record.<kind>}
+ * @param ids the record's identifiers, by field of the entry
+ * @param field the entry's field with the value
+ * @param trail the value in the audit log, or null if there is none
+ * @param table the current value in the table, or null if there is none
+ * @param seq the number of the entry in its stream, or 0 if there is none
+ * @param path the page that shows the record, or null if the record was deleted
  */
 public record Difference(
         String kind,

@@ -18,8 +18,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Whether single entries still are as they were written, by the rules of the whole check, so that a page which shows them says the same.
- * How an entry hangs together with the others only {@link TrailVerifier} tells.
+ * Checks whether individual audit entries are unchanged, by the same rules as the full verification, so that pages agree
+ * with it. Only {@link TrailVerifier} checks the links between entries.
  */
 @Component
 public class EntryCheck {
@@ -38,7 +38,7 @@ public class EntryCheck {
         this.json = json;
     }
 
-    /** What is wrong with these entries; those that are as they were written are left out. */
+    /** Returns the flaw of each changed entry. Intact entries are omitted. */
     public Map<Place, Flaw> flaws(Collection<Place> places) {
         if (places.isEmpty()) {
             return Map.of();
@@ -64,7 +64,7 @@ public class EntryCheck {
         return flaws;
     }
 
-    /** Numbers of the later entries that tell which values of this one were erased, and why. */
+    /** The numbers of the later entries that record which values of this one were erased, and why. */
     public List<Long> erasures(Place place) {
         boolean whole = jdbc
                 .query(
@@ -96,7 +96,7 @@ public class EntryCheck {
         return own.isEmpty() ? changed : own.get(0);
     }
 
-    /** Entries that lack a value, once all later ones of the stream were asked whether they tell of its erasure. */
+    /** The entries that lack a value whose erasure no later entry of the stream records. */
     private List<Long> unexplained(String stream, ValueCheck values) {
         List<Long> missing = values.missing();
         if (!missing.isEmpty()) {

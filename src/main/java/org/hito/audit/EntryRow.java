@@ -11,10 +11,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * An entry as the database has it, held against itself.
+ * A stored audit entry, checked for internal consistency.
  *
- * @param leaf what was sealed; nothing where it is unreadable
- * @param flaws what does not fit within it
+ * @param leaf the hashed content; a missing node if it cannot be parsed
+ * @param flaws the inconsistencies found
  */
 record EntryRow(long seq, JsonNode leaf, List<Flaw> flaws) {
 

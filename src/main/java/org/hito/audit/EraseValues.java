@@ -21,16 +21,16 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Takes words out of entries that are written. One more entry of the same stream says first what stands there from now on; only then the
- * database, whose owner alone can do it, lets the values go.
+ * Erases personal data from existing audit entries. It first appends an entry to the same stream that records the
+ * replacement. Only then does the database, with its owner's privileges, remove the values.
  */
 @Component
 public class EraseValues {
 
-    /** What somebody was called goes from entries that keep all else they say, once the law has it kept no longer. */
+    /** The voter's name is erased even from entries that otherwise stay unchanged, once the law no longer requires it. */
     private static final String CALLED = "voter";
 
-    /** Entries of an account tell by these who it is. */
+    /** The fields that identify the person in entries about an account. */
     private static final Set<String> ACCOUNT = Set.of("username", "name");
 
     private final JdbcTemplate jdbc;
@@ -45,14 +45,17 @@ public class EraseValues {
                 .build();
     }
 
-    /** @param fields names of the values that hold the words */
+    /** @param fields the names of the values that contain the personal data */
     public record Found(String stream, long seq, Instant at, String event, List<String> fields) {}
 
-    /** An entry as it stands, and as it will. */
+    /** An entry before and after the erasure. */
     private record Change(
             Found found, boolean apart, byte[] salt, Map<String, String> before, Map<String, String> after) {
 
-        /** Of values that have one commitment together all are repeated, or the others would prove nothing any more. */
+        /**
+         * The values that the erasure entry records. If the values share one commitment, all are repeated, because the
+         * others could no longer be proved otherwise.
+         */
         Map<String, String> told() {
             return apart
                     ? after.entrySet().stream()
@@ -72,7 +75,7 @@ public class EraseValues {
         }
     }
 
-    /** The number of the entry from which this one says that values were erased, if that is what it tells. */
+    /** If this is an erasure entry, returns the number of the entry whose values it erased. */
     public static Optional<Long> erasedIn(HistoryEntry entry) {
         return entry.event().equals(ValueCheck.ERASED)
                         && entry.data() != null
@@ -81,14 +84,14 @@ public class EraseValues {
                 : Optional.empty();
     }
 
-    /** @param staying events whose entries keep what they say, except for the name of who voted */
+    /** @param staying events whose entries stay unchanged, except for the voter's name */
     public List<Found> find(ErasedWords words, List<String> staying) {
         return changes(words, staying).stream().map(Change::found).toList();
     }
 
     /**
-     * @param why goes into each entry that tells of it
-     * @return where something was erased
+     * @param why added to each erasure entry
+     * @return the entries from which something was erased
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public List<Found> erase(ErasedWords words, List<String> staying, Map<String, String> why) {

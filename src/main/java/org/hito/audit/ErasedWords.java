@@ -17,30 +17,30 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Words by which somebody is known, and what is written in their place once they are erased. */
+/** The names and other terms that identify a person, and the marker that replaces them in an erasure. */
 public final class ErasedWords {
 
-    /** How each mark begins. */
+    /** The start of every erasure marker. */
     public static final String MARK = "[borrado · erased ";
 
-    /** A percent sign in an address, also in one that stands inside another. */
+    /** A percent sign in a URL, also in a URL nested within another. */
     private static final String PERCENT = "%(?:25){0,3}";
 
-    /** What parts words though it ends with a letter or a digit: signs as addresses and JSON write them. */
+    /** Encoded separators that end in a letter or digit: punctuation as URLs and JSON escape it. */
     private static final String SIGN = PERCENT
             + "(?:[0-2][0-9A-F]|3[A-F]|40|5[B-F]|60|7[B-F]|C2%[0-9A-F]{2}|E2%[0-9A-F]{2}%[0-9A-F]{2})|\\\\[nrtbf]"
             + "|\\\\u(?:00(?:[0-2][0-9A-F]|3[A-F]|40|5[B-F]|60|7[B-F]|[89AB][0-9A-F])|20[0-6][0-9A-F]|300[0-3])";
 
-    /** Letters that no plain alphabet has, as both write them: a word that goes on with one is another word. */
+    /** Non-ASCII letters as URLs and JSON escape them. A word that continues with one is a different word. */
     private static final String LETTER = PERCENT + "(?:C[3-9A-F]|D[0-9A-F])|\\\\+u0(?:0[C-F]|[1-9A-F][0-9A-F])[0-9A-F]";
 
-    /** What parts the words of a name: spaces of any kind and width, hyphens, full stops, low lines. */
+    /** The separators within a name: any kind of space, hyphens, full stops and underscores. */
     private static final String PARTING =
             "\\s\u00a0\u00ad\u2000-\u200d\u2010-\u2015\u2028\u2029\u202f\u2060\u3000\ufeff._-";
 
     private static final Pattern GAP = Pattern.compile("[" + PARTING + "]+");
 
-    /** The same as people type them, as many as there are, and as addresses and JSON write them. */
+    /** One or more separators, either as typed or as URLs and JSON escape them. */
     private static final String PARTED = "(?:[+" + PARTING + "]|" + PERCENT + "(?:0[9AD]|2[0BDE]|5F|C2" + PERCENT
             + "A[0D]|E2" + PERCENT + "80" + PERCENT + "[89A][0-9A-F])|\\\\+[nrt]"
             + "|\\\\+u(?:00(?:0[9AD]|2[0DE]|5F|A[0D])|20[0-2][0-9A-F]))+";
@@ -52,8 +52,8 @@ public final class ErasedWords {
     private final Set<String> own;
 
     /**
-     * @param words longest first where one holds another; none is part of a longer word
-     * @param mark says when and for what they were erased; plain letters, as it has to fit into JSON as well
+     * @param words matched longest first, and never as part of a longer word
+     * @param mark says when and why they were erased; plain characters only, because it must also be valid inside JSON
      */
     public ErasedWords(Collection<String> words, String mark) {
         this(words, mark, Set.of(), Set.of());
@@ -74,10 +74,10 @@ public final class ErasedWords {
     }
 
     /**
-     * The same with words that go only from what entries tell of an account itself, as a whole value: anywhere else a username may be a
-     * plain word.
+     * Returns a copy that also erases usernames, but only as whole values in entries about the account itself. Elsewhere a
+     * username may be an ordinary word.
      *
-     * @param own ids of the person
+     * @param own the person's ids
      */
     public ErasedWords andAccount(Collection<String> usernames, Collection<UUID> own) {
         return new ErasedWords(
@@ -87,7 +87,7 @@ public final class ErasedWords {
                 own.stream().map(UUID::toString).collect(Collectors.toSet()));
     }
 
-    /** Whether something was erased in that text. */
+    /** Whether the value contains an erasure marker. */
     public static boolean areMarkedIn(@Nullable Object value) {
         return value instanceof String text && text.contains(MARK);
     }
@@ -104,7 +104,7 @@ public final class ErasedWords {
         return none() ? text : pattern.matcher(text).replaceAll(Matcher.quoteReplacement(mark));
     }
 
-    /** The same in all texts of a value of JSON. */
+    /** Erases the terms from all strings of a JSON value. */
     @Nullable
     Object without(@Nullable Object value) {
         if (value instanceof String text) {
@@ -127,7 +127,7 @@ public final class ErasedWords {
         return person instanceof String id && own.contains(id);
     }
 
-    /** What an entry says of the account of its person, without the username. */
+    /** Erases the username from a value in an entry about the person's account. */
     @Nullable
     Object withoutUsername(@Nullable Object value) {
         if (value instanceof Map<?, ?> change) {
@@ -138,7 +138,10 @@ public final class ErasedWords {
         return value instanceof String text && usernames.contains(text) ? mark : value;
     }
 
-    /** For a first look by {@code LIKE} at JSON in lower case, which finds more than there is: a pattern that another one holds finds nothing else. */
+    /**
+     * {@code LIKE} patterns for a rough first search in lower-case JSON, which may match too much. A pattern that another
+     * one already covers is omitted.
+     */
     String[] likely() {
         List<String> all = Stream.concat(
                         words.stream().map(ErasedWords::likely),
@@ -155,12 +158,12 @@ public final class ErasedWords {
         return "%" + word.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "%") + "%";
     }
 
-    /** The same pattern as PostgreSQL writes it. */
+    /** The same regular expression in PostgreSQL's syntax. */
     public String inDatabase() {
         return inAnySpelling("[[:alnum:]]");
     }
 
-    /** Words also stand in addresses that somebody asked for, and in JSON that is kept as text. */
+    /** The terms may also occur in requested URLs, and in JSON that is stored as text. */
     private String inAnySpelling(String letter) {
         return "(?:(?<!" + letter + ")|(?<=" + SIGN + "))(?:"
                 + words.stream().map(ErasedWords::spelled).collect(Collectors.joining("|"))
@@ -173,7 +176,7 @@ public final class ErasedWords {
                 .collect(Collectors.joining(PARTED));
     }
 
-    /** Whoever types in a hurry leaves accents off. */
+    /** Also matches the character without its accent, which people often omit. */
     private static String spelled(int sign) {
         String plain = Character.toString(sign);
         if (plain.matches("[A-Za-z0-9]")) {

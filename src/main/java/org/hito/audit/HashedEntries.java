@@ -7,7 +7,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 
-/** The trail as it was hashed, for whoever recomputes it elsewhere. Who may is asked by the caller. */
+/**
+ * Reads audit entries exactly as they were hashed, so that the hashes can be recomputed elsewhere. The caller checks
+ * permissions.
+ */
 @Component
 public class HashedEntries {
 
@@ -23,13 +26,13 @@ public class HashedEntries {
     }
 
     /**
-     * @param leaf canonical JSON that the chain hashes
-     * @param salt hex; in entries whose values have one each, all of them with spaces between
-     * @param data canonical JSON of the values
+     * @param leaf the canonical JSON that the chain hashes
+     * @param salt hex; if each value has its own salt, all of them separated by spaces
+     * @param data the canonical JSON of the values
      */
     public record Hashed(HistoryEntry entry, String leaf, String salt, String data) {
 
-        /** What is told of an entry that has lost its values: whoever checks it finds that they are missing. */
+        /** An entry whose values were lost gets empty ones, so that a verifier finds them missing. */
         static Hashed of(HistoryEntry entry, String leaf, byte @Nullable [] salt, @Nullable String data) {
             boolean apart = JsonMembers.of(leaf).containsKey(ValueCheck.VALUES);
             return salt == null || data == null
@@ -42,7 +45,7 @@ public class HashedEntries {
         }
     }
 
-    /** From the first entry to the last that is asked for, within a transaction so that a long stream does not come at once. */
+    /** Reads from the first entry up to {@code last}. Call it in a transaction, so that a long stream is fetched in batches. */
     public void each(AuditStream stream, long last, Consumer<Hashed> reader) {
         jdbc.query(
                 """

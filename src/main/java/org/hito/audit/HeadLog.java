@@ -24,10 +24,10 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /**
- * Where streams stand after each commit, in files outside the database, until a checkpoint says it. A line is written once its
- * transaction has committed: what stands here stands in the database. A kill in between, or within a line, loses the line only;
- * the next one of that stream covers both. As long as the application runs it remembers them too: whoever cuts lines together with
- * their entries is found out.
+ * Logs each stream's head after every commit, in files outside the database, until a checkpoint covers it. A line is written
+ * after its transaction has committed, so every logged head exists in the database. A crash in between, or within a line,
+ * loses only that line; the stream's next line covers both. The running application also remembers the heads, so deleting
+ * lines together with their entries is detected.
  */
 @Component
 class HeadLog {
@@ -37,9 +37,9 @@ class HeadLog {
     private static final Pattern LINE = Pattern.compile("(\\S+) (\\d+) ([0-9a-f]{64})");
 
     /**
-     * What a transaction has appended to a stream.
+     * The entries that a transaction appended to a stream.
      *
-     * @param from where it stood before
+     * @param from the previous head
      */
     record Step(String stream, Pin from, Pin to) {
 
@@ -50,20 +50,20 @@ class HeadLog {
 
     private final Path folder;
 
-    /** By stream the last of those that follow from one another: it proves those before it. */
+    /** For each stream, the last head of each consecutive run, which proves the earlier ones. */
     private final Map<String, Set<Pin>> remembered = new HashMap<>();
 
-    /** Those that the next checkpoint covers. */
+    /** The heads that the next checkpoint covers. */
     private final Map<String, Set<Pin>> turned = new HashMap<>();
 
-    /** No channel, which an interrupted request would close for all others. */
+    /** Not a channel, because an interrupted request would close that for all others. */
     private @Nullable OutputStream open;
 
     HeadLog(@Value("${hito.data-dir:./data}") Path data) {
         this.folder = CheckpointFiles.folder(data);
     }
 
-    /** What cannot be written is told and stops nobody: the next checkpoint covers it. */
+    /** A write failure is logged but not thrown: the next checkpoint covers these heads. */
     synchronized void append(Collection<Step> steps) {
         StringBuilder lines = new StringBuilder();
         for (Step it : steps) {
@@ -73,7 +73,7 @@ class HeadLog {
         write(lines);
     }
 
-    /** Notes again what stands in files that are dropped next. */
+    /** Writes heads again whose files are about to be deleted. */
     synchronized void keep(String stream, Map<Long, Set<String>> noted) {
         StringBuilder lines = new StringBuilder();
         noted.forEach((seq, hashes) -> hashes.forEach(it -> line(lines, stream, new Pin(seq, it))));
@@ -107,7 +107,7 @@ class HeadLog {
         }
     }
 
-    /** A new file at every start, so that a line cut by a kill is the last of its own. */
+    /** Opens a new file at every start, so that a line truncated by a crash is the last in its file. */
     private OutputStream next() throws IOException {
         Files.createDirectories(folder);
         long last = files().stream().mapToLong(HeadLog::number).max().orElse(0);
@@ -115,7 +115,7 @@ class HeadLog {
                 folder.resolve("heads-" + (last + 1) + ".log").toFile(), true);
     }
 
-    /** Later lines go to a new file. Answers the files of before, to be dropped when a checkpoint covers them. */
+    /** Rotates the log. Returns the earlier files, to be deleted once a checkpoint covers them. */
     synchronized List<Path> turn() {
         try {
             if (open != null) {
@@ -142,7 +142,7 @@ class HeadLog {
         }
     }
 
-    /** Adds all that is noted by now. */
+    /** Adds all heads noted so far. */
     void read(Pins pins) {
         synchronized (this) {
             turned.forEach((stream, heads) -> heads.forEach(it -> pins.add(stream, it)));

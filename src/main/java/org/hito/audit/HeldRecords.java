@@ -7,7 +7,10 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What modules keep in their tables, value by value with its place in the trail, for whoever compares them elsewhere. */
+/**
+ * Lists the values in the modules' tables, each with its location in the audit log, so that they can be compared outside
+ * Hito.
+ */
 @Component
 public class HeldRecords {
 
@@ -20,9 +23,9 @@ public class HeldRecords {
     }
 
     /**
-     * Asked for within a transaction that sees tables and trail as of one moment.
+     * Call it in a transaction that sees the tables and the audit log in one snapshot.
      *
-     * @param kinds those that are asked for
+     * @param kinds selects the kinds of record
      */
     public void each(Collection<AuditStream> streams, Predicate<Comparison> kinds, Consumer<HeldValue> each) {
         Collection<String> names = streams.stream().map(AuditStream::name).toList();

@@ -4,14 +4,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of a record beside the place in the trail that says it too.
+ * A stored value of a record, with the location of the same value in the audit log.
  *
- * @param kind its word is {@code audit.record.<kind>}
- * @param ids what names the record, by field of the entry
- * @param value canonical JSON of what stands in the table, spelt as in the entry where both agree; null for nothing
- * @param seq number of the entry in its stream, 0 where none tells of the record
- * @param at where in the entry: {@code data/vote}
- * @param differs both values, or null where they are the same
+ * @param kind its label is {@code audit.record.<kind>}
+ * @param ids the record's identifiers, by field of the entry
+ * @param value the table's value as canonical JSON, spelled as in the entry if both agree; null if there is none
+ * @param seq the number of the entry in its stream, or 0 if the record has none
+ * @param at the path within the entry, such as {@code data/vote}
+ * @param differs both values, or null if they are equal
  */
 public record HeldValue(
         String kind,

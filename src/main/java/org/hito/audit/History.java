@@ -23,7 +23,7 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads the trail by key. Who may is asked by the caller, who knows the object. */
+/** Reads entries of the audit log. The caller checks permissions, because it knows their subject. */
 @Component
 public class History {
 
@@ -37,8 +37,8 @@ public class History {
             """;
 
     /**
-     * Each entry looks its own values up. A plan that PostgreSQL has kept from short histories would read all values of a long one for each
-     * entry of the page.
+     * Looks up the values per entry. With a plan cached from short streams, PostgreSQL would read all values of a long
+     * stream for each entry of the page.
      */
     private static final String SELECT =
             """
@@ -47,8 +47,8 @@ public class History {
             WHERE e.stream = :stream""";
 
     /**
-     * Of a kind or of a person few entries may lie among many others: from each event of the stream the first ones are found by their
-     * index, and of these the first of all.
+     * For filters by event or person, which may match few entries among many: takes the first matches of each event type
+     * from the index, then the first of all those.
      */
     private static final String BY_EVENT =
             """
@@ -72,7 +72,7 @@ public class History {
                 .build();
     }
 
-    /** Entries in the order that is asked for. */
+    /** A page of entries in the requested order. */
     public PageOf<HistoryEntry> page(HistoryQuery query, @Nullable String after, int limit) {
         Cursor cursor = Cursor.parse(after, 1);
         String wanted = (cursor == null ? "" : query.newestFirst() ? " AND e.seq < :after" : " AND e.seq > :after")
@@ -94,7 +94,7 @@ public class History {
         return PageOf.cut(sql.query((row, n) -> entry(row)).list(), limit, it -> Cursor.of(it.seq()));
     }
 
-    /** Of one person the entries lie in their order in the index, of several they do not. */
+    /** The index returns one person's entries in order, but not those of several people. */
     private static String actors(@Nullable Set<UUID> actors) {
         if (actors == null) {
             return "";
@@ -113,10 +113,10 @@ public class History {
                 .optional();
     }
 
-    /** Where an entry stands. */
+    /** The location of an entry: its stream and number. */
     public record Place(String stream, long seq) {}
 
-    /** Entries of any streams by their places; those that are nowhere are left out. */
+    /** Loads entries of any streams by location. Missing ones are omitted. */
     public Map<Place, HistoryEntry> at(Collection<Place> places) {
         return jdbc
                 .sql(
@@ -130,7 +130,7 @@ public class History {
                 .collect(Collectors.toMap(it -> new Place(it.stream(), it.seq()), it -> it));
     }
 
-    /** The first entry of an event that holds this value, unless it has been erased. */
+    /** The first entry of an event that has this value, unless it has been erased. */
     public Optional<HistoryEntry> find(AuditStream stream, String event, String key, String value) {
         return jdbc.sql(
                         SELECT
@@ -143,7 +143,10 @@ public class History {
                 .optional();
     }
 
-    /** SHA-256 (hex) of evidence by document id, as entries of this event sealed it; documents without one are left out. */
+    /**
+     * The SHA-256 (hex) of evidence files by document id, as entries of this event recorded it. Documents without one are
+     * omitted.
+     */
     public Map<String, String> evidence(AuditStream stream, String event, Collection<String> documents) {
         Map<String, String> sealed = new HashMap<>();
         jdbc.sql("SELECT leaf FROM audit_entry WHERE stream = ? AND event = ? AND leaf LIKE ANY (?) ORDER BY seq DESC")
@@ -159,9 +162,9 @@ public class History {
     }
 
     /**
-     * Entries of a stream that tell of one of some things, in the order that is asked for; those that were erased tell of none.
+     * The entries of a stream that mention one of these records, in the requested order. Erased entries never match.
      *
-     * @param things ids, each with the key by which entries hold it
+     * @param things record ids, each with the key under which entries store it
      */
     public PageOf<HistoryEntry> about(
             AuditStream stream, Map<String, String> things, boolean newestFirst, @Nullable String after, int limit) {
@@ -186,7 +189,10 @@ public class History {
                 it -> Cursor.of(it.seq()));
     }
 
-    /** The newest entries over all streams, for whoever may see them all; who signed in and what auditors read, took along and checked is left out, and so is each value of an erasure, or they would see little else. */
+    /**
+     * The newest entries of all streams, for users who may see them all. Omits sign-ins, auditors' reads, exports and
+     * verifications, and the per-value entries of an erasure, which would crowd out the rest.
+     */
     public List<HistoryEntry> newest(int limit) {
         return jdbc.sql(
                         ENTRIES
@@ -201,7 +207,7 @@ public class History {
                 .list();
     }
 
-    /** People who have entries anywhere; each is found by one step through the index. */
+    /** All users who have written entries. Each is found with one index lookup. */
     public Set<UUID> actors() {
         return jdbc.sql(
                         """
@@ -216,7 +222,7 @@ public class History {
                 .set();
     }
 
-    /** People who have entries in any of the streams; each is found by one step through the index. */
+    /** The users who have written entries in any of the streams. Each is found with one index lookup. */
     public Set<UUID> actors(Collection<AuditStream> streams) {
         return jdbc.sql(
                         """
@@ -253,7 +259,7 @@ public class History {
                 .single();
     }
 
-    /** The same of several streams by their names; one without such an entry is left out. */
+    /** The same for several streams, by name. A stream without such an entry is omitted. */
     public Map<String, Long> last(Collection<AuditStream> streams, String event) {
         Map<String, Long> last = new HashMap<>();
         jdbc.sql("SELECT stream, max(seq) FROM audit_entry WHERE stream = ANY (?) AND event = ? GROUP BY stream")
@@ -264,7 +270,10 @@ public class History {
         return last;
     }
 
-    /** Kinds of event in the stream: what stands before the dot, by alphabet; each event is found by one step through the index. */
+    /**
+     * The event categories in the stream (the part before the dot), sorted alphabetically. Each event type is found with one
+     * index lookup.
+     */
     public List<String> kinds(AuditStream stream) {
         return jdbc.sql(
                         """
@@ -281,9 +290,9 @@ public class History {
     }
 
     /**
-     * A stream and how long it is.
+     * A stream and its length.
      *
-     * @param hash of its last entry, hex
+     * @param hash the hash of its last entry, hex
      */
     public record Head(String stream, long entries, String hash, @Nullable Instant lastAt) {}
 

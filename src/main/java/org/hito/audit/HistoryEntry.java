@@ -7,10 +7,10 @@ import org.hito.platform.Actor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry as it is read.
+ * An audit entry as read from the database.
  *
  * @param hash hex
- * @param data what was entered, or null once it has been erased
+ * @param data the logged values, or null if they have been erased
  */
 public record HistoryEntry(
         String stream,
@@ -24,7 +24,7 @@ public record HistoryEntry(
         @Nullable Map<String, @Nullable Object> data,
         String hash) {
 
-    /** The same entry with other data, for who may not read all of it or reads it in another one. */
+    /** A copy with other data, for a user who may not read all of it or who sees it in another entry. */
     public HistoryEntry with(Map<String, @Nullable Object> others) {
         return new HistoryEntry(stream, seq, at, actorKind, actor, event, reference, evidence, others, hash);
     }

@@ -6,12 +6,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which entries of a stream are asked for; nulls leave a side open.
+ * Selects entries of one stream; null means no restriction.
  *
- * @param actors only entries of these people
- * @param event only this event, or all of a kind: {@code task.}
- * @param from first moment
- * @param until first moment that is too late
+ * @param actors only entries by these users
+ * @param event one event, or a whole category such as {@code task.}
+ * @param from the start, inclusive
+ * @param until the end, exclusive
  */
 public record HistoryQuery(
         AuditStream stream,

@@ -22,23 +22,23 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Looks through all streams at once, newest first. Who may is asked by the caller, who knows what lies in them. */
+/** Searches all audit streams at once, newest first. The caller checks permissions. */
 @Component
 public class HistorySearch {
 
-    /** What must not stand around a match. PostgreSQL is slow to look for it, so a row is first asked without. */
+    /** The lookaround assertions of a regular expression. They are slow in PostgreSQL, so rows are first matched without them. */
     private static final Pattern AROUND = Pattern.compile("\\(\\?<?![^()]*\\)");
 
     private static final String READ = "audit.read";
 
     /**
-     * A word that somebody typed.
+     * One search term, with everything that it may refer to.
      *
-     * @param patterns for what was entered, in lower case and without accents
-     * @param exactly the same as a regular expression, or null
-     * @param events whose sentences have it
-     * @param things people, bodies, initiatives and projects that are called so
-     * @param places of entries that have it beside their data, as a fingerprint
+     * @param patterns for the logged data, in lower case and without accents
+     * @param exactly the term as a regular expression, or null
+     * @param events the events whose description contains it
+     * @param things the people, bodies, initiatives and projects whose name contains it
+     * @param places the entries that have it outside their data, as a hash
      */
     public record Word(
             List<String> patterns, @Nullable String exactly, Set<String> events, Set<UUID> things, List<Place> places) {
@@ -49,13 +49,13 @@ public class HistorySearch {
     }
 
     /**
-     * What is looked for; nulls leave a side open.
+     * The search criteria; null means no restriction.
      *
-     * @param things query for the ids of things, too many to be named, about one of which it is
-     * @param people one of whom did it, or it tells of one
-     * @param kinds events, or what stands before their dot; none for all
-     * @param without events that are left out
-     * @param until first moment that is too late
+     * @param things an SQL query for record ids, if they are too many to list; an entry must concern one of them
+     * @param people an entry must be by or about one of them
+     * @param kinds events or event categories; empty for all
+     * @param without events to exclude
+     * @param until the end, exclusive
      */
     public record Sought(
             List<Word> words,
@@ -77,7 +77,7 @@ public class HistorySearch {
     }
 
     public PageOf<HistoryEntry> page(Sought sought, @Nullable String after, int limit) {
-        // further pages are older than the first, and an export has many of them
+        // only the first page updates the index: later pages are older, and an export has many of them
         if (after == null) {
             words.takeUp();
         }
@@ -102,7 +102,7 @@ public class HistorySearch {
     }
 
     private static void bound(WordFinder finder, Sought sought, @Nullable Cursor cursor) {
-        // whoever names a fingerprint wants its entry, whatever it tells
+        // a search for a hash returns its entry even if that event is excluded
         finder.within(Stream.concat(
                         Stream.of(without(finder, sought.without())),
                         sought.words().stream().flatMap(it -> at(finder, it.places())))
@@ -122,13 +122,13 @@ public class HistorySearch {
         }
     }
 
-    /** Readings are written out, so that PostgreSQL takes the index that has none. */
+    /** The read event is excluded by a literal, so that PostgreSQL uses the partial index without reads. */
     private static String without(WordFinder finder, Collection<String> events) {
         return (events.contains(READ) ? "w.event <> '" + READ + "' AND " : "") + "w.event <> ALL ("
                 + finder.texts(events) + ")";
     }
 
-    /** An entry has a word in its data or its sentence, or is by, about or within something that is called so. */
+    /** A term matches an entry's data or description, or the name of its acting user, its subject or its stream. */
     private static void having(WordFinder finder, Word word) {
         List<String> otherwise = new ArrayList<>(at(finder, word.places()).toList());
         otherwise.add("w.words LIKE ANY (" + finder.texts(word.patterns()) + ")");
@@ -141,16 +141,16 @@ public class HistorySearch {
                 Stream.concat(word.events().stream(), word.things().stream()).toList(), otherwise);
     }
 
-    /** One condition for each, which an index answers. */
+    /** One indexable condition per location. */
     private static Stream<String> at(WordFinder finder, List<Place> places) {
         return places.stream()
                 .map(it -> "w.stream = " + finder.value(it.stream()) + " AND w.seq = " + finder.value(it.seq()));
     }
 
     /**
-     * Entries with this fingerprint, or with a file that has it; the newest, if there are many.
+     * The entries that have this hash, or a file with this hash; only the newest if there are many.
      *
-     * @param beginning of it, hex: ten characters or more
+     * @param beginning the start of the hash, in hex: ten characters or more
      */
     public List<Place> withFingerprint(String beginning) {
         return jdbc.sql(

@@ -19,8 +19,9 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Another copy of the application on the same database. Its folder is new, or knows nothing of a restore that was done beside it;
- * either looks like a loss. Whoever runs Hito says once that it is none, the trail tells it, and the copy signs from there on.
+ * Joins another instance to the same database. Its data folder is new, or predates a restore done by another instance; both
+ * look like lost checkpoints. The operator confirms once that nothing was lost, the audit log records that, and the instance
+ * signs from then on.
  */
 public final class JoinedCopy {
 
@@ -31,7 +32,7 @@ public final class JoinedCopy {
     private final JsonMapper json = JsonMapper.builder().build();
     private final MovableClock clock = new MovableClock();
 
-    /** @param data folder of that copy, which is not running */
+    /** @param data the data folder of the joining instance, which must not be running */
     public JoinedCopy(Path data, DataSource database) {
         this.data = data;
         this.files = new CheckpointFiles(data, json);
@@ -39,10 +40,10 @@ public final class JoinedCopy {
         this.transaction = new TransactionTemplate(new DataSourceTransactionManager(database));
     }
 
-    /** @param aside how many checkpoints were put aside, because they saw what the restore took back */
+    /** @param aside how many checkpoints were moved aside because they covered entries that the restore removed */
     public record Joined(long checkpoint, int aside) {}
 
-    /** Empty where the copy keeps checkpoints already, and no restore has happened since. */
+    /** Returns empty if the instance already has checkpoints and no restore has happened since. */
     public Optional<Joined> join(String person) {
         Instant restored = new Restorations(jdbc, json, clock)
                 .all().stream().findFirst().map(Restoration::at).orElse(Instant.MIN);
@@ -63,7 +64,7 @@ public final class JoinedCopy {
         return Optional.of(new Joined(checkpoints.make().number(), aside));
     }
 
-    /** It has signed since, and found nothing wrong. */
+    /** Whether the instance has signed a checkpoint since the restore without finding a problem. */
     private boolean knows(Instant restored) {
         LastCheckpoints run = files.read().run();
         return run != null
@@ -72,7 +73,7 @@ public final class JoinedCopy {
                                 && run.last().told().at().isAfter(restored));
     }
 
-    /** Back to the last checkpoint that saw nothing but what stands in the database; the others stay beside it. */
+    /** Goes back to the last checkpoint that matches the database. Later ones are moved to a sibling folder. */
     private int putAside(Instant restored) {
         Path folder = CheckpointFiles.folder(data);
         Path beside = folder.resolveSibling(
@@ -96,7 +97,7 @@ public final class JoinedCopy {
         return moved;
     }
 
-    /** What the last one lists itself is looked at first: it mostly tells, and those that it builds upon are many. */
+    /** Checks the last checkpoint's own heads first. That usually decides it, and saves reading the many that it builds on. */
     private boolean stands(Path last, Instant restored) {
         Continuity continuity = new Continuity(jdbc, json);
         SignedCheckpoint signed = files.read(last);

@@ -5,14 +5,14 @@ import java.util.Map;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The members of a JSON object, each value as it is written there: what is hashed must not be spelt anew. */
+/** Splits a JSON object into its members, keeping the exact text of each value, because hashed text must not be reformatted. */
 final class JsonMembers {
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
     private JsonMembers() {}
 
-    /** Of what is no object nothing sensible comes, and no error either: its hash does not fit. */
+    /** Input that is not an object gives a meaningless result but no error. Its hash will not match. */
     static Map<String, String> of(String json) {
         Map<String, String> members = new LinkedHashMap<>();
         String name = null;
@@ -52,7 +52,7 @@ final class JsonMembers {
         }
     }
 
-    /** Whether these members are all that is written there, once each and with nothing around them. */
+    /** Whether the JSON consists of exactly these members, each once and with nothing else. */
     static boolean are(Map<String, String> members, String json) {
         StringBuilder written = new StringBuilder(json.length()).append('{');
         members.forEach((name, value) -> written.append(written.length() > 1 ? "," : "")

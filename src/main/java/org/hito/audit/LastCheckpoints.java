@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last checkpoint that lists all streams and those after it, put together: where every stream stood at the last of them.
+ * The last full checkpoint merged with the incremental ones after it: the head of every stream at the latest checkpoint.
  *
- * @param last without its heads
- * @param heads of all streams but those that are marked in the last one
- * @param listed how much those after the whole one have listed, each counted itself as well
- * @param count how many they are, the whole one included
+ * @param last the latest checkpoint, without its heads
+ * @param heads the heads of all streams except those that it marks as broken
+ * @param listed the number of heads in the incremental checkpoints, plus one for each checkpoint
+ * @param count the number of checkpoints, including the full one
  */
 record LastCheckpoints(SignedCheckpoint last, Map<String, Pin> heads, int listed, int count) {
 
@@ -46,21 +46,28 @@ record LastCheckpoints(SignedCheckpoint last, Map<String, Pin> heads, int listed
                 Objects.requireNonNull(last).withoutHeads(), Collections.unmodifiableMap(heads), listed, count);
     }
 
-    /** Whether it ends with this one, and none of the others is missing. @param files from this one on, newest first */
+    /**
+     * Whether this checkpoint is the last one and none of the others is missing.
+     *
+     * @param files from this one on, newest first
+     */
     boolean endsWith(SignedCheckpoint found, List<Path> files) {
         return found.hash().equals(last.hash())
                 && files.size() >= count
                 && CheckpointFiles.number(files.get(count - 1)) == last.whole();
     }
 
-    /** Those that stand elsewhere now, or are signed again. */
+    /** The streams whose head has changed, or that are being signed again. */
     Map<String, Pin> moved(Map<String, Pin> now) {
         Map<String, Pin> moved = new TreeMap<>(now);
         moved.entrySet().removeIf(it -> it.getValue().equals(heads.get(it.getKey())));
         return moved;
     }
 
-    /** Whether the next one lists all streams again: once those after the last such one have listed as many, all stay small together. */
+    /**
+     * Whether the next checkpoint should be a full one. That is when the incremental ones have listed as many heads as a
+     * full one, which keeps the total size small.
+     */
     boolean listAllNext(int moved, int streams) {
         return listed + moved + 1 >= streams;
     }

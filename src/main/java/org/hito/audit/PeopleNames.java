@@ -4,11 +4,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/** Names of people for reading the trail, which itself knows ids only. */
+/** Resolves people's names for displaying the audit log, which stores only ids. */
 public interface PeopleNames {
 
     record Name(String username, String displayName) {}
 
-    /** Names by id; ids of nobody are left out. */
+    /** Returns names by id. Unknown ids are omitted. */
     Map<UUID, Name> names(Set<UUID> people);
 }

@@ -3,7 +3,7 @@ package org.hito.audit;
 import java.util.HexFormat;
 
 /**
- * Where a stream was seen to end.
+ * The head of an audit stream at some moment: the number and hash of its last entry.
  *
  * @param seq 0 before the first entry
  * @param hash hex

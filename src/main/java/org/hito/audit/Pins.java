@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Everything that was noted outside the database about where streams stood. Two hashes for one entry cannot both fit. */
+/** All stream heads that were noted outside the database. If an entry has two different hashes, at most one can match. */
 final class Pins {
 
     private static final NavigableMap<Long, Set<String>> NONE = new TreeMap<>();
@@ -33,7 +33,7 @@ final class Pins {
         return noted.getOrDefault(stream, NONE);
     }
 
-    /** Number of the last entry that was seen in a stream. */
+    /** The number of the stream's last noted entry. */
     long last(String stream) {
         NavigableMap<Long, Set<String>> seen = noted.getOrDefault(stream, NONE);
         return seen.isEmpty() ? 0 : seen.lastKey();

@@ -11,8 +11,8 @@ import org.springframework.web.context.request.RequestAttributes;
 import org.springframework.web.context.request.RequestContextHolder;
 
 /**
- * Writes the audit entries for reads, exports and verifications. Addresses are stored decoded, so that the search and the erasure of
- * a name find their words.
+ * Writes the audit entries for reads, exports and verifications. URLs are stored decoded, so that searching for a name and
+ * erasing it both find it.
  */
 @Component
 public class ReadingTrail {

@@ -122,7 +122,7 @@ public class RecordAlarms {
         log(records, null, cleared);
     }
 
-    /** A failure must not hide the difference from whoever asked. The next full comparison tries again. */
+    /** A failure to log must not hide the difference from the caller. The next full comparison tries again. */
     private void log(Map<String, List<Difference>> found, @Nullable LocalDate day, Set<String> cleared) {
         if (found.isEmpty() && cleared.isEmpty()) {
             return;

@@ -30,17 +30,17 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Compares what modules keep in their tables with what the trail says of it. */
+/** Detects tampering by comparing the records in the modules' tables with the audit log. */
 @Component
 public class RecordCheck {
 
-    /** Kinds whose entries are read in one go: more of them are more to keep in mind meanwhile. */
+    /** The kinds of record whose entries are read together. More would need more memory. */
     private static final int AT_A_TIME = 12;
 
-    /** Of initiatives: the answers of each take some hundred kilobytes meanwhile. */
+    /** Initiatives per batch. The form answers of each take a few hundred kilobytes of memory. */
     private static final int HISTORIES_AT_A_TIME = 400;
 
-    /** Entries of a history that a page can wait for. */
+    /** The longest stream that is read completely while a page waits. */
     private static final int READ_WHOLE = 2_000;
 
     private static final UUID FIRST = new UUID(0, 0);
@@ -75,13 +75,13 @@ public class RecordCheck {
         this.alarms = alarms;
         this.told = new ToldRecords(jdbc, json);
         this.moment = new TransactionTemplate(transactions);
-        // tables and trail as of one moment: what others commit meanwhile is no difference
+        // one snapshot of the tables and the audit log, so that concurrent commits do not appear as differences
         moment.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
         moment.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         moment.setReadOnly(true);
     }
 
-    /** What was found last. */
+    /** The result of the last comparison. */
     public List<Difference> last() {
         return last;
     }
@@ -113,7 +113,7 @@ public class RecordCheck {
         remember(it -> it.stream().equals(history) && names.contains(it.kind()), once(found));
     }
 
-    /** Compares what this page shows, also while it is read as of an earlier day: a look-up for each kind of record on it. */
+    /** Compares the records that this page shows, also in an as-of read. Runs one query per kind of record. */
     public List<Difference> on(String page) {
         List<Comparison> kinds = kinds(it -> it.rows().areOn(page));
         if (PastMoment.read() != null) {
@@ -136,10 +136,10 @@ public class RecordCheck {
     }
 
     /**
-     * Compares records one by one, however much that takes for each: the content of a file too. It is always those of today, also
-     * while the past is read, because a page of an earlier day hands out the files of today.
+     * Compares individual records thoroughly, including the content of files. It always uses current data, even in an as-of
+     * read, because pages of the past serve today's files.
      *
-     * @param histories where those that are gone from their table are missed
+     * @param histories the streams in which to look for records that were deleted from their table
      */
     public List<Difference> named(Set<AuditStream> histories, Set<String> names, Set<String> ids) {
         List<Comparison> asked = kinds(it -> names.contains(it.name()));
@@ -150,9 +150,9 @@ public class RecordCheck {
     }
 
     /**
-     * Start pages need not wait for the next comparison of everything.
+     * Updates the known differences, so that start pages need not wait for the next full comparison.
      *
-     * @param compared which of the differences that are known were looked at again
+     * @param compared selects the known differences that were checked again
      */
     private void remember(Predicate<Difference> compared, List<Difference> found) {
         List<Difference> before;
@@ -170,8 +170,8 @@ public class RecordCheck {
     }
 
     /**
-     * @param besides histories that are read although no row belongs to them
-     * @param page whose records alone matter, or null where all entries of the histories are read
+     * @param besides streams to read even if no row belongs to them
+     * @param page the page whose records are compared, or null to read all entries of the streams
      */
     private List<Difference> differences(
             List<Comparison> kinds,
@@ -198,20 +198,21 @@ public class RecordCheck {
     }
 
     private List<Difference> differences(List<Comparison> kinds, String page) {
-        // whoever changes a record may hide its entry from the search: what is known to differ is cleared by whole
-        // histories alone
+        // an attacker may also hide the record's entry from the search index, so only reading whole streams can clear a
+        // known difference
         boolean whole = last.stream().anyMatch(it -> page.equals(it.path()));
         List<Difference> found = differences(kinds, Set.of(), whole ? null : page, it -> it.on(page), it -> it);
-        // one that no entry tells of may be another one with its words changed, which stands beside all others only
+        // a record without an entry may be another record whose identifying text was changed, which only a full
+        // comparison reveals
         boolean untold = found.stream().anyMatch(it -> it.seq() == 0);
         return (untold ? differences(kinds) : found)
                 .stream().filter(it -> page.equals(it.path())).toList();
     }
 
     /**
-     * Compares some kinds of records with the histories that tell of them, for pages that show many at once.
+     * Compares some kinds of record with their audit streams, for pages that show many records.
      *
-     * @param histories none for all
+     * @param histories empty for all streams
      */
     public List<Difference> in(Set<AuditStream> histories, Set<String> names) {
         List<Comparison> asked = kinds(it -> names.contains(it.name()));
@@ -230,7 +231,7 @@ public class RecordCheck {
         return found;
     }
 
-    /** Within the transaction of the caller, which may read as of an earlier day. */
+    /** Runs in the caller's transaction, which may read as of a past date. */
     public List<Difference> differences(Predicate<Comparison> asked) {
         return differences(kinds(asked));
     }
@@ -239,7 +240,7 @@ public class RecordCheck {
         return differences(kinds, HISTORIES_AT_A_TIME);
     }
 
-    /** @param most histories of initiatives that are compared at a time */
+    /** @param most the number of initiative streams per batch */
     List<Difference> differences(Predicate<Comparison> asked, int most) {
         return differences(kinds(asked), most);
     }
@@ -262,7 +263,7 @@ public class RecordCheck {
         return new AuditStream(history).initiative().isPresent();
     }
 
-    /** Each with the histories that belong to it; none where all can be compared at once. */
+    /** Splits the streams into batches. Empty if all can be compared at once. */
     private static Map<Share, List<String>> shares(List<String> histories, int most) {
         List<String> initiatives =
                 histories.stream().filter(RecordCheck::isOfInitiative).sorted().toList();
@@ -285,7 +286,7 @@ public class RecordCheck {
         return shares;
     }
 
-    /** Several kinds that hold parts of one record tell alike that its words were changed. */
+    /** Removes duplicates: several comparisons that cover parts of one record all report a change to its identifying text. */
     private static List<Difference> once(List<Difference> found) {
         Set<List<@Nullable Object>> told = new HashSet<>();
         return found.stream()

@@ -22,15 +22,15 @@ import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.function.SingletonSupplier;
 
-/** Records of a kind beside their entries. */
+/** Pairs the stored records of one kind with their audit entries, for comparison. */
 final class RecordPairs {
 
     /**
-     * A value as it was entered or as it stands.
+     * A logged or stored value.
      *
-     * @param read what is compared
-     * @param seq entry that holds it
-     * @param at its place there
+     * @param read the form that is compared
+     * @param seq the entry that contains it
+     * @param at its path within the entry
      */
     private record Value(@Nullable Object as, @Nullable Object read, long seq, String at) {
 
@@ -42,7 +42,7 @@ final class RecordPairs {
                     : new Value(value, reading.of(event, value), seq, at);
         }
 
-        /** By what the entry is. */
+        /** A value implied by the entry's event type. */
         static Value implied(String event, Object value, long seq) {
             return value.equals(Comparison.NOTHING)
                     ? new Value(null, null, seq, place(Comparison.STATUS))
@@ -58,7 +58,7 @@ final class RecordPairs {
             return RecordPairs.plain(read);
         }
 
-        /** Most are equal as they are, and spelling out the answers of a whole form takes long. */
+        /** Tries plain equality first, because serialising the answers of a whole form is slow. */
         boolean isSame(Value other) {
             return Objects.equals(read, other.read) || Objects.equals(plain(), other.plain());
         }
@@ -69,7 +69,7 @@ final class RecordPairs {
         }
     }
 
-    /** One side: the values by field, and where they were found. */
+    /** The logged or the stored side of a pair: its values by field, and their origin. */
     private record Side(Map<String, Value> values, long seq, @Nullable String path) {
 
         Value value(String field) {
@@ -79,7 +79,7 @@ final class RecordPairs {
 
     private static final Side NOTHING = new Side(Map.of(), 0, null);
 
-    /** A record beside what was told of it. */
+    /** A stored record and its logged values. */
     private record Beside(Key key, Side told, Side kept) {}
 
     private record Key(String stream, List<@Nullable String> ids) {}
@@ -103,7 +103,7 @@ final class RecordPairs {
         return kind.events().contains(event);
     }
 
-    /** An entry; they come in their order. */
+    /** Adds an audit entry. Entries must arrive in order. */
     void told(String stream, long seq, String event, @Nullable String author, Map<String, @Nullable Object> data) {
         Optional<Amendment> amendment = kind.amended().read(event, data);
         if (amendment.isPresent()) {
@@ -183,7 +183,7 @@ final class RecordPairs {
                         amendment.record().equals(it.value(amendment.type().name()).read));
     }
 
-    /** Entries without an id are told apart by their values. Older ones may lack some, so the fullest match wins. */
+    /** Entries without an id are distinguished by their values. Older ones may lack some, so the fullest match wins. */
     private void amendByValues(List<Side> told, long seq, Amendment amendment) {
         if (!kind.name().equals(amendment.type().name())) {
             return;
@@ -235,7 +235,7 @@ final class RecordPairs {
                 || side.value(field).isSame(Value.kept(before));
     }
 
-    /** Null where the entry says nothing of the field. */
+    /** Returns null if the entry does not have the field. */
     private @Nullable Value entered(
             String stream, String field, long seq, String event, Map<String, @Nullable Object> data) {
         if (field.equals(Comparison.STATUS)) {
@@ -256,7 +256,7 @@ final class RecordPairs {
         pair(row.stream().name(), row.ids()).kept.add(new Side(values, 0, row.path()));
     }
 
-    /** Forgets what was told of all but these: nobody has read the rows of the others, so they would be missed. */
+    /** Discards the entries of all other records. Their rows were not read, so they would be reported as missing. */
     RecordPairs only(Set<String> ids) {
         pairs.keySet().removeIf(key -> key.ids.stream().noneMatch(it -> it != null && ids.contains(it)));
         return this;
@@ -280,7 +280,10 @@ final class RecordPairs {
         return (ofLeaf ? "leaf/" : "data/") + field;
     }
 
-    /** Numbers by their worth as canonical JSON keeps it, everything else by its canonical JSON. */
+    /**
+     * Normalises a value for comparison: numbers by their value at canonical JSON's precision, everything else as canonical
+     * JSON.
+     */
     private static @Nullable String plain(@Nullable Object value) {
         if (value instanceof Number number) {
             return BigDecimal.valueOf(number.doubleValue()).stripTrailingZeros().toPlainString();
@@ -328,7 +331,7 @@ final class RecordPairs {
     }
 
     private void differences(Key key, Side told, Side kept, Consumer<Difference> found) {
-        // looked for once something differs, and then once
+        // looked up lazily, and only once
         SingletonSupplier<Optional<String>> page = SingletonSupplier.of(() -> Optional.ofNullable(
                 kept.path == null ? kind.missedOn(new AuditStream(key.stream), ids(key)) : kept.path));
         for (String field : kind.fields()) {
@@ -349,7 +352,10 @@ final class RecordPairs {
         }
     }
 
-    /** Which of the words that name a record were changed, if nothing else of its name was; one with another id is another record. */
+    /**
+     * Finds which identifying text of a record was changed, if it is the only change to its key. A different id means a
+     * different record.
+     */
     private static int renamed(Key was, Key now) {
         int changed = -1;
         for (int i = 0; i < now.ids.size(); i++) {
@@ -368,7 +374,7 @@ final class RecordPairs {
         return was.stream.equals(now.stream) ? changed : -1;
     }
 
-    /** Every value that either side has, equal or not. */
+    /** Reports every value that either side has, whether or not they are equal. */
     void held(Consumer<HeldValue> each) {
         match((key, told, kept) -> {
             for (String field : kind.fields()) {
@@ -376,7 +382,7 @@ final class RecordPairs {
                 Value stands = kept.value(field);
                 if ((entered.read != null || stands.read != null) && known(field, told)) {
                     boolean same = entered.isSame(stands);
-                    // spelt alike, although the entry takes it back: no entry says what stands in the table
+                    // the same text, but the entry revokes it, so no entry supports the table's value
                     if (!same && entered.seq > 0 && Objects.equals(entered.json(), stands.json())) {
                         each.accept(new HeldValue(
                                 kind.name(),
@@ -408,7 +414,7 @@ final class RecordPairs {
         return new Difference(kind.name(), ids(key), field, entered.plain(), stands.plain(), key.stream, seq, null);
     }
 
-    /** Whether the entries of the record say anything of it, if they need not. */
+    /** Whether the field can be compared. One that earlier releases did not log is compared only if the entries have it. */
     private boolean known(String field, Side told) {
         return !kind.later().contains(field) || told.values.containsKey(field) || kind.entered() && told == NOTHING;
     }
@@ -425,7 +431,7 @@ final class RecordPairs {
         void accept(Key key, Side told, Side kept);
     }
 
-    /** Those that agree most belong together, so that a changed record is held against its own entry. */
+    /** Pairs the sides that agree most, so that a changed record is compared with its own entry. */
     private void match(Matched found) {
         pairs.forEach((key, pair) -> {
             if (kind.match() == Match.COPY) {

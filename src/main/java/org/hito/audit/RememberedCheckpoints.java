@@ -8,7 +8,10 @@ import org.hito.audit.CheckpointFiles.Reading;
 import org.hito.audit.TrailVerifier.Flaw;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** What the database knows of the checkpoints outside it: a folder that is empty or lacks the last ones has been lost. */
+/**
+ * The database's record of the checkpoints stored outside it. It reveals a checkpoint folder that is empty or lacks the
+ * latest files.
+ */
 final class RememberedCheckpoints {
 
     private final JdbcTemplate jdbc;
@@ -18,9 +21,9 @@ final class RememberedCheckpoints {
     }
 
     /**
-     * Those of the files, and whether some are missing.
+     * Returns the flaws of the files, including whether some are missing.
      *
-     * @param elsewhere highest number of those that are known to lie in another place
+     * @param elsewhere the highest number of the checkpoints known to be stored elsewhere
      */
     Set<Flaw> flaws(Reading reading, long elsewhere) {
         Set<Flaw> flaws = EnumSet.noneOf(Flaw.class);
@@ -37,7 +40,7 @@ final class RememberedCheckpoints {
         return number("SELECT coalesce(max(number), 0) FROM audit_checkpoint");
     }
 
-    /** Of one key: several nodes keep checkpoints of their own. */
+    /** For one key, because each instance has its own checkpoints. */
     private long last(String publicKey) {
         return number("SELECT coalesce(max(number), 0) FROM audit_checkpoint WHERE public_key = ?", publicKey);
     }
@@ -47,7 +50,7 @@ final class RememberedCheckpoints {
         return found == null ? 0 : found;
     }
 
-    /** @param content as it was signed */
+    /** @param content the checkpoint exactly as it was signed */
     void add(SignedCheckpoint signed, String content) {
         Checkpoints.Checkpoint told = signed.told();
         jdbc.update(
@@ -66,7 +69,7 @@ final class RememberedCheckpoints {
                 content);
     }
 
-    /** The last ones that other keys signed: those of other copies of the application, and of folders that were lost. */
+    /** The latest checkpoints signed with other keys: those of other instances, and of lost folders. */
     List<String> ofOthers(String publicKey) {
         return jdbc.queryForList(
                 "SELECT signed FROM audit_copy WHERE public_key <> ? ORDER BY public_key", String.class, publicKey);

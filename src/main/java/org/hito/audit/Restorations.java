@@ -11,7 +11,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** When the community went back to a backup, and when Hito did not come to its end. Either happens while it does not run, so it is read once. */
+/**
+ * Lists the restores from a backup and the unclean shutdowns in the audit log. Neither can happen while Hito runs, so both
+ * are read only once.
+ */
 @Component
 public class Restorations {
 
@@ -32,21 +35,21 @@ public class Restorations {
     }
 
     /**
-     * @param backup when that backup was made
-     * @param checkpoint number of the one gone back to
-     * @param lost entries that the checkpoints had seen after it; null where nobody can know
+     * @param backup when the backup was made
+     * @param checkpoint the number of the backup's last checkpoint
+     * @param lost the number of later entries that checkpoints had covered; null if unknown
      */
     public record Restoration(Instant at, Instant backup, long checkpoint, @Nullable Long lost) {}
 
     /**
-     * An end without a last checkpoint.
+     * A shutdown without a final checkpoint.
      *
-     * @param at when Hito ran again
-     * @param since moment of the last checkpoint before: what was written later could be cut without a trace
+     * @param at when Hito started again
+     * @param since the time of the last checkpoint before it; later entries could have been removed without a trace
      */
     public record Stop(Instant at, Instant since, long checkpoint) {}
 
-    /** Of the last days, newest first. */
+    /** The unclean shutdowns of the last 30 days, newest first. */
     public List<Stop> stops() {
         List<Stop> known = stops;
         if (known == null) {
@@ -69,7 +72,7 @@ public class Restorations {
                 data.path("checkpoint").asLong());
     }
 
-    /** Those that nobody may have heard of yet. */
+    /** The restores of the last 30 days. */
     public List<Restoration> recent() {
         Instant since = clock.instant().minus(NEWS);
         return all().stream().filter(it -> it.at().isAfter(since)).toList();

@@ -14,8 +14,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The trail of a database that came back from a backup, before anybody works with it. It is held against the checkpoints that came
- * along; then the return itself is its next entry and stands in the next signed checkpoint, so that nobody takes it for a loss.
+ * Verifies the audit log of a restored database against the backup's checkpoints, before the database is used. It then logs
+ * the restore as the next entry and signs a checkpoint, so that the restore is not mistaken for data loss.
  */
 public final class RestoredTrail {
 
@@ -27,8 +27,8 @@ public final class RestoredTrail {
     private final MovableClock clock = new MovableClock();
 
     /**
-     * @param data folder that its checkpoints lie in
-     * @param former the one of those that were made until now, if there are any: their numbers are not given out again
+     * @param data the folder with the restored checkpoints
+     * @param former the folder with the previous checkpoints, if any; their numbers are not reused
      */
     public RestoredTrail(Path data, DataSource database, @Nullable Path former) {
         this.data = data;
@@ -38,13 +38,13 @@ public final class RestoredTrail {
     }
 
     /**
-     * What was there when it was restored and is in no database any more.
+     * The entries that existed before the restore and are now lost.
      *
-     * @param entries how many, over all streams
+     * @param entries their number, over all streams
      */
     public record Lost(long entries, long streams) {}
 
-    /** Streams that do not fit; none where all is well. */
+    /** The streams that fail verification; empty if all are valid. */
     public List<Verdict> broken() {
         Checkpoints checkpoints = goingOn();
         checkpoints.make();
@@ -53,11 +53,12 @@ public final class RestoredTrail {
     }
 
     /**
-     * Writes the return into the trail, and signs it.
+     * Logs the restore and signs a checkpoint.
      *
-     * @param checkpoint number of the last one in the backup
-     * @param live whether the restored copy may send messages at once
-     * @return what the former checkpoints saw and the backup did not; null where there are none of this community
+     * @param checkpoint the number of the backup's last checkpoint
+     * @param live whether the restored instance may send messages at once
+     * @return the entries that the previous checkpoints covered and the backup lacks; null if there are no previous
+     *     checkpoints of this community
      */
     public @Nullable Lost tell(Instant backup, long checkpoint, String person, boolean live) {
         Checkpoints checkpoints = goingOn();

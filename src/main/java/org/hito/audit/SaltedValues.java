@@ -14,9 +14,9 @@ import java.util.stream.Collectors;
 import org.hito.platform.Sha256;
 
 /**
- * The values of an entry, each with a salt of its own, so that one can be erased and the others still prove. The leaf holds the
- * SHA-256 of all their hashes. Salts lie one behind the other in the order of the values, each led by its length; the hash of an
- * erased value takes the place of its salt.
+ * Hashes each value of an audit entry with its own salt, so that one can be erased and the others still be proved. The leaf
+ * contains the SHA-256 of all their hashes. The salts are concatenated in the order of the values, each prefixed by its
+ * length. An erased value's hash replaces its salt.
  */
 final class SaltedValues {
 
@@ -34,7 +34,7 @@ final class SaltedValues {
         return salts;
     }
 
-    /** SHA-256 over the hashes of all values; each of them is that of its salt, its name, a colon and the value as it is written. */
+    /** The SHA-256 over the hashes of all values. Each of those covers the value's salt, its name, a colon and its exact text. */
     static String commitment(byte[] salts, Map<String, String> values) {
         MessageDigest all = Sha256.digest();
         hashes(salts, values).forEach(all::update);
@@ -57,7 +57,7 @@ final class SaltedValues {
         return hashes;
     }
 
-    /** The same salts with the hashes of these values in the place of theirs: then nobody can tell any more what they were. */
+    /** Replaces the salts of the erased values with their hashes, after which the values cannot be recovered. */
     static byte[] without(Set<String> erased, byte[] salts, Map<String, String> values) {
         List<byte[]> parts = parts(salts);
         List<byte[]> hashes = hashes(salts, values);
@@ -88,7 +88,10 @@ final class SaltedValues {
         return erased;
     }
 
-    /** Whether there is one for each value and nothing else: what is not hashed could be changed unseen. */
+    /**
+     * Whether there is exactly one salt per value and nothing else. Extra bytes would not be hashed, and could be changed
+     * undetected.
+     */
     static boolean are(byte[] salts, int values) {
         int at = 0;
         int found = 0;
@@ -101,7 +104,7 @@ final class SaltedValues {
         return at == salts.length && found == values;
     }
 
-    /** As a proof has them: hex, with spaces between them. */
+    /** The format used in proofs: hex, separated by spaces. */
     static String told(byte[] salts) {
         return parts(salts).stream().map(HexFormat.of()::formatHex).collect(Collectors.joining(" "));
     }

@@ -6,11 +6,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Values that stay outside the trail because their person may ask to have them erased. An entry holds the commitment only: it
- * proves the values to whoever has them, and says nothing once salt and values are gone.
+ * Values stored outside the audit log because their person may request their erasure. The entry contains only their
+ * commitment, a salted hash. It proves the values to anyone who has them, and reveals nothing once the salt and values are
+ * deleted.
  *
- * @param data canonical JSON of the values
- * @param commitment SHA-256 of salt and data, hex
+ * @param data the canonical JSON of the values
+ * @param commitment the SHA-256 of salt and data, hex
  */
 public record SealedValues(byte[] salt, String data, String commitment) {
 
@@ -24,7 +25,7 @@ public record SealedValues(byte[] salt, String data, String commitment) {
         return new SealedValues(salt, data, commitment(salt, data));
     }
 
-    /** Whether these are the values that were committed to. */
+    /** Whether the values match the commitment. */
     public static boolean prove(byte[] salt, String data, String commitment) {
         return commitment(salt, data).equals(commitment);
     }

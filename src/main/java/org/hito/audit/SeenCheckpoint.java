@@ -5,15 +5,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A signed checkpoint, to be handed on.
+ * A signed checkpoint in the form in which it is exported.
  *
- * @param content the file as it was written: statement, signature, public key
- * @param hash SHA-256 (hex) of the statement, as signed minutes print it
- * @param heads where each stream stood that it lists
+ * @param content the file as it was written: statement, signature and public key
+ * @param hash the SHA-256 (hex) of the statement, as signed minutes print it
+ * @param heads the head of each stream that it lists
  */
 public record SeenCheckpoint(String content, String hash, Map<String, Pin> heads) {
 
-    /** Number of the last entry that it saw, 0 for a stream that it does not name. */
+    /** The number of the stream's last entry that it covers, or 0 if it does not list the stream. */
     public long last(AuditStream stream) {
         return heads.getOrDefault(stream.name(), Pin.START).seq();
     }

@@ -13,10 +13,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A checkpoint as it was signed. Most list only the streams that moved since the one before, and name the last that lists all. The
- * first ones say nothing of alarms: they were signed without looking back.
+ * A parsed, signed checkpoint. Most are incremental: they list only the streams that changed since the previous one, and
+ * refer to the last full one. The oldest checkpoints have no alarms, because they were signed without verifying earlier
+ * ones.
  *
- * @param hash SHA-256 (hex) of the statement
+ * @param hash the SHA-256 (hex) of the statement
  */
 record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
 
@@ -30,12 +31,13 @@ record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
     private static final String RUNNING = "running";
 
     /**
-     * What is signed.
+     * Builds the statement to sign.
      *
-     * @param previous hash of the one before, empty for the first
-     * @param whole number of the last one that lists all streams; null for one that does so itself
-     * @param signers copies of the application that were met; from the first checkpoint that tells them on, commits are signed
-     * @param running whether the application went on after it: more may have been written that no checkpoint has seen
+     * @param previous the hash of the previous checkpoint, empty for the first
+     * @param whole the number of the last full checkpoint; null if this one is full
+     * @param signers the instances seen so far; commits are signed from the first checkpoint that lists them
+     * @param running whether the application kept running afterwards, and so may have written entries that no checkpoint
+     *     covers
      */
     static TreeMap<String, Object> statement(
             long number,
@@ -98,7 +100,7 @@ record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
         return statement.path("number").asLong();
     }
 
-    /** Number of the last one that lists all streams, itself perhaps. */
+    /** The number of the last full checkpoint, which may be this one. */
     long whole() {
         return statement.path(WHOLE).asLong(number());
     }
@@ -112,12 +114,12 @@ record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
                 number(), Instant.parse(statement.path("at").asString()), hash);
     }
 
-    /** Whether it was signed only after a check against those before it. */
+    /** Whether it was verified against the earlier checkpoints before it was signed. */
     boolean checked() {
         return statement.has(ALARMS);
     }
 
-    /** Hash of the one before, empty for the first. */
+    /** The hash of the previous checkpoint, empty for the first. */
     String previous() {
         return statement.path("previous").asString("");
     }
@@ -141,7 +143,7 @@ record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
         return statement.path(HEADS).path(stream).path("seq").asLong(0);
     }
 
-    /** All that it says besides the heads, which are many. */
+    /** A copy without the stream heads, which are numerous. */
     SignedCheckpoint withoutHeads() {
         ObjectNode rest = JsonNodeFactory.instance.objectNode();
         statement.forEachEntry((name, value) -> {
@@ -167,7 +169,7 @@ record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
         return alarms;
     }
 
-    /** Whether whatever was appended since has to be signed. Versions before this one did not sign. */
+    /** Whether all later commits must be signed. Earlier versions of Hito did not sign commits. */
     boolean wantsSignatures() {
         return statement.has(SIGNERS);
     }
@@ -176,7 +178,7 @@ record SignedCheckpoint(String hash, String publicKey, JsonNode statement) {
         return wantsSignatures() && alarms().equals(alarms) && signers().equals(signers) && leftRunning() == running;
     }
 
-    /** Versions before this one did not say it. */
+    /** Whether the application kept running after this checkpoint. Earlier versions of Hito did not record this. */
     boolean leftRunning() {
         return statement.path(RUNNING).asBoolean(false);
     }

@@ -15,8 +15,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Goes along a stream from an entry on and notes what does not fit. Others may append meanwhile: the head is read before the
- * entries and after them, and they must reach the first and not pass the second.
+ * Verifies an audit stream from a given entry on, and collects the problems. Entries may be appended concurrently: the head
+ * is read before and after the entries, which must reach the first head and not pass the second.
  */
 final class StreamWalk {
 
@@ -31,12 +31,15 @@ final class StreamWalk {
     private final ValueCheck values = new ValueCheck();
     private Pin last;
 
-    /** Number of the last row that was read. Whole histories are read from before their first entry on: something may have been put there. */
+    /**
+     * The number of the last row read. A full verification starts before the first entry, because a row may have been
+     * inserted there.
+     */
     private long reached;
 
     /**
-     * @param pins read before the walk begins
-     * @param from last entry that is taken for granted
+     * @param pins the noted heads, read before the verification starts
+     * @param from the last entry that is trusted
      */
     StreamWalk(JdbcTemplate jdbc, JsonMapper json, String stream, Pins pins, Pin from, CommitCheck commits) {
         this.jdbc = jdbc;
@@ -48,7 +51,10 @@ final class StreamWalk {
         this.reached = from.equals(Pin.START) ? Long.MIN_VALUE : from.seq();
     }
 
-    /** What does not fit, first entry first. Where the end is gone, each missing entry is named, and not the last that is left. */
+    /**
+     * The problems, in entry order. If the end of the stream was deleted, each missing entry is reported, not the last
+     * remaining one.
+     */
     List<Problem> problems() {
         Pin head = head();
         boolean headSeen = head.equals(last);
@@ -86,7 +92,7 @@ final class StreamWalk {
                 .orElse(Pin.START);
     }
 
-    /** Both tables are told where to go on: the database would read the values from the first one again for each batch. */
+    /** Both tables get the start position. Otherwise the database would read the values from the beginning for each batch. */
     private List<Pin> batch() {
         return jdbc.query(
                 """

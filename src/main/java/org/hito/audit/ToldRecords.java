@@ -22,7 +22,7 @@ import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads what the trail tells of a kind of record. */
+/** Reads the values that the audit log has for a kind of record. */
 final class ToldRecords {
 
     private static final int ROWS_AT_A_TIME = 1_000;
@@ -52,15 +52,15 @@ final class ToldRecords {
     }
 
     /**
-     * Entries whose values are gone tell nothing, so what stands in the table has no proof.
+     * Entries whose values were erased are skipped, so the table's values have no proof.
      *
-     * @param streams those that are asked for, or null for all
+     * @param streams the streams to read, or null for all
      */
     RecordPairs of(Comparison kind, @Nullable Collection<String> streams) {
         return of(List.of(kind), streams).get(0);
     }
 
-    /** Of several kinds at once, in their order. */
+    /** Reads several kinds at once, and returns them in the same order. */
     List<RecordPairs> of(List<Comparison> kinds, @Nullable Collection<String> streams) {
         if (streams == null) {
             return read(kinds, "", (Object) events(kinds));
@@ -70,10 +70,10 @@ final class ToldRecords {
     }
 
     /**
-     * The same for a page, which shows a few records of a history that may tell of a hundred thousand: of long ones only the entries are
-     * read that name one of these ids, as the search finds them, and those that the search has not taken up yet.
+     * The same for a page that shows a few records of a very long stream. Of a long stream it reads only the entries that
+     * the search index finds for these ids, and those not yet indexed.
      *
-     * @param whole up to so many entries a history is read whole, whatever the search says of it
+     * @param whole a stream with up to this many entries is read completely, without the index
      */
     List<RecordPairs> about(List<Comparison> kinds, Collection<String> streams, Set<String> ids, int whole) {
         String[] all = streams.toArray(String[]::new);
@@ -89,8 +89,9 @@ final class ToldRecords {
     }
 
     /**
-     * The ids by which entries are found that tell of the records on a page: those of its address, which entries of a deleted record name, and one of each record that is not named by these. None where words
-     * alone name a record, or where the page is that of a whole history.
+     * The ids by which to find the entries of a page's records: those in its URL, which the entries of a deleted record
+     * contain, and one for each record that these do not identify. Empty if a record is identified only by text, or if the
+     * page shows a whole stream.
      */
     static Optional<Set<String>> idsOn(String page, Map<Comparison, List<Row>> rows) {
         Set<String> all = new HashSet<>(ids(Arrays.stream(page.split("/"))));
@@ -115,7 +116,7 @@ final class ToldRecords {
         return words.flatMap(it -> Ids.find(it).stream()).map(UUID::toString).toList();
     }
 
-    /** @param values the events, then what the condition asks for */
+    /** @param values the events, followed by the condition's parameters */
     private List<RecordPairs> read(List<Comparison> kinds, String condition, Object... values) {
         List<RecordPairs> all = kinds.stream().map(RecordPairs::new).toList();
         Set<String> withFiles = kinds.stream()

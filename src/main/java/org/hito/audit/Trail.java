@@ -2,12 +2,12 @@ package org.hito.audit;
 
 import java.util.Map;
 
-/** Writes the trail. */
+/** Writes entries to the audit log. */
 public interface Trail {
 
     /**
-     * Adds an entry to the running transaction; entries are chained and written last before it commits, so none is left
-     * behind by a rollback. Fails where no transaction runs.
+     * Adds an entry to the current transaction. Entries are chained and written just before the commit, so a rollback leaves
+     * none behind. Fails if there is no transaction.
      */
     void record(TrailEntry entry);
 

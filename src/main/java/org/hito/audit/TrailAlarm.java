@@ -9,14 +9,15 @@ import org.hito.audit.TrailVerifier.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that the trail was found not to continue, kept for good in the signed checkpoints.
+ * A break found in the audit log. Alarms are stored permanently in the signed checkpoints.
  *
- * @param stream the one that is broken, or {@link #CHECKPOINTS}
- * @param seq first entry that does not fit, or the checkpoint that was changed; 0 where it is none
+ * @param stream the broken stream, or {@link #CHECKPOINTS}
+ * @param seq the first invalid entry, or the changed checkpoint; 0 if there is none
  * @param at when it was found
- * @param noted whether all that had been noted of the stream outside the database is kept, so that a later check can tell that it is right again
- * @param mended when it was found to be right again, or null as long as it is not
- * @param signedAfter all entries after this one have to be signed for that; null where the checkpoints are the trouble
+ * @param noted whether the stream's externally noted heads were retained, so that a later verification can resolve the alarm
+ * @param mended when it was resolved, or null while it is open
+ * @param signedAfter all entries after this one must be signed for it to be resolved; null for an alarm about the
+ *     checkpoints
  */
 public record TrailAlarm(
         String stream,
@@ -27,7 +28,7 @@ public record TrailAlarm(
         @Nullable Instant mended,
         @Nullable Long signedAfter) {
 
-    /** Stands for a stream where the checkpoints themselves are the trouble. */
+    /** The stream name used for alarms about the checkpoints themselves. */
     public static final String CHECKPOINTS = "checkpoints";
 
     static TrailAlarm found(String stream, Problem problem, Instant at) {
@@ -42,7 +43,7 @@ public record TrailAlarm(
         return new TrailAlarm(stream, seq, flaw, at, noted, mended, last);
     }
 
-    /** Whether it is so now, as far as anybody knows. */
+    /** Whether the alarm is still open. */
     public boolean stands() {
         return mended == null;
     }
@@ -59,7 +60,7 @@ public record TrailAlarm(
                 .collect(Collectors.toSet());
     }
 
-    /** What was right again and no longer is, is another one. */
+    /** Whether both are the same open alarm. A problem that recurs after being resolved is a new alarm. */
     boolean same(TrailAlarm other) {
         return stands()
                 && other.stands()

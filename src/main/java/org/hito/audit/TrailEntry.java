@@ -5,13 +5,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What happened, as it goes into the trail.
+ * An event to write to the audit log.
  *
- * @param stream chain it belongs to
- * @param event {@code module.past-tense}; its sentence is {@code trail.<event>} in i18n, placeholders are keys of {@code data}
- * @param data values as JSON types (text, numbers, booleans, lists, maps, null): ids, before and after, grounds
- * @param reference form or model with its version, or null
- * @param evidence SHA-256 (hex) of evidence by document id
+ * @param stream the stream that it belongs to
+ * @param event {@code module.past-tense}; its message is {@code trail.<event>} in i18n, with the keys of {@code data} as
+ *     placeholders
+ * @param data values as JSON types (text, numbers, booleans, lists, maps, null): ids, before and after values, reasons
+ * @param reference the form or model with its version, or null
+ * @param evidence the SHA-256 (hex) of evidence files by document id
  */
 public record TrailEntry(
         AuditStream stream,
@@ -30,7 +31,7 @@ public record TrailEntry(
         return new TrailEntry(stream, event, more, reference, evidence);
     }
 
-    /** A change: {@code before} and {@code after} stand side by side under the name of what changed. */
+    /** Adds a changed value, as {@code before} and {@code after} under its name. */
     public TrailEntry changed(String what, @Nullable Object before, @Nullable Object after) {
         Map<String, @Nullable Object> pair = new LinkedHashMap<>();
         pair.put("before", before);

@@ -12,21 +12,24 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Recomputes a stream from its first entry and names the entries that do not fit; what it finds becomes an alarm. */
+/**
+ * Verifies an audit stream by recomputing it from its first entry, and reports the invalid entries. Each problem raises an
+ * alarm.
+ */
 @Component
 public class TrailVerifier {
 
     /**
      * @param entries how many were checked
-     * @param problems what does not fit now; empty when the stream is whole
-     * @param mended what did not fit once and does again
+     * @param problems the current problems; empty if the stream is intact
+     * @param mended earlier problems that have been resolved
      */
     public record Verdict(String stream, long entries, List<Problem> problems, List<TrailAlarm> mended) {
         public boolean whole() {
             return problems.isEmpty();
         }
 
-        /** The same with neighbours told together: a whole end that is missing is one line. */
+        /** Groups consecutive problems, so that a missing end of a stream is one line. */
         public List<Run> runs() {
             List<Run> runs = new ArrayList<>();
             for (Problem it : problems) {
@@ -41,10 +44,10 @@ public class TrailVerifier {
         }
     }
 
-    /** Entries one after the other with the same flaw. */
+    /** Consecutive entries with the same flaw. */
     public record Run(long from, long to, Flaw flaw) {}
 
-    /** What does not fit, at which entry; its sentence is {@code audit.broken.<FLAW>}. */
+    /** A flaw at one entry. Its message is {@code audit.broken.<FLAW>}. */
     @Schema(name = "AuditLogProblem")
     public record Problem(long seq, Flaw flaw) {}
 
@@ -54,20 +57,20 @@ public class TrailVerifier {
         HASH_DIFFERS,
         COLUMNS_DIFFER,
         DATA_CHANGED,
-        /** Nothing stands there, or something else, and no entry says that it was erased. */
+        /** A value is missing or was replaced, and no entry records its erasure. */
         VALUE_MISSING,
         END_CUT,
-        /** No copy of the application has signed that it was written. */
+        /** No instance has signed the commit of this entry. */
         NOT_SIGNED,
-        /** Another entry stood there when it was noted outside the database. */
+        /** The entry differs from the one that was noted outside the database. */
         CHECKPOINT_DIFFERS,
-        /** Checkpoints that were made are not there. */
+        /** Checkpoints that were created are missing. */
         CHECKPOINTS_LOST,
-        /** A checkpoint no longer has the signature of its content. */
+        /** A checkpoint's signature no longer matches its content. */
         CHECKPOINT_CHANGED,
         /** The last checkpoints were signed by another key. */
         KEY_CHANGED,
-        /** It stands as it was written, and a search did not find it by what it says. */
+        /** The entry is intact, but was missing from the search index or wrong in it. */
         NOT_FOUND
     }
 
@@ -83,7 +86,7 @@ public class TrailVerifier {
         this.clock = clock;
     }
 
-    /** Every stream, and the checkpoints themselves where something is wrong with them. */
+    /** Verifies every stream. The result also covers the checkpoints if they have a problem. */
     public List<Verdict> verifyAll() {
         return checkpoints.now(this::all);
     }
@@ -120,7 +123,7 @@ public class TrailVerifier {
         return verdict(walked);
     }
 
-    /** @param problems that were found by walking along it just now */
+    /** @param problems the problems found by this verification */
     private record Walked(String stream, long entries, List<Problem> problems) {}
 
     private Walked walk(String stream, Pins pins, Appended appended) {
@@ -129,7 +132,7 @@ public class TrailVerifier {
         return new Walked(stream, walk.entries(), problems);
     }
 
-    /** An alarm that was not found to be right again counts with what was found now. */
+    /** Combines the open alarms with the problems just found. */
     private Verdict verdict(Walked walked) {
         Set<Problem> problems = new LinkedHashSet<>(walked.problems);
         problems.addAll(standing(walked.stream));

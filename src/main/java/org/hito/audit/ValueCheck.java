@@ -9,18 +9,18 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Holds the values of a stream against what its leaves commit to, entry after entry. What stands in the place of an erased value has to be
- * said by a later entry; until that one comes, it is missing.
+ * Verifies a stream's values against the commitments in its leaves, entry by entry. A later entry must record the
+ * replacement of an erased value; until then the value counts as missing.
  */
 final class ValueCheck {
 
-    /** Tells what stands in an earlier {@code entry} of the same stream since some of its {@code values} were erased. */
+    /** The event that records the replacements for the erased {@code values} of an earlier {@code entry} in the same stream. */
     static final String ERASED = "audit.value-erased";
 
-    /** Of a leaf whose values have a salt each; those of before have one {@code commitment} to all of them together. */
+    /** The key in a leaf whose values each have their own salt. Older leaves have one {@code commitment} for all values. */
     static final String VALUES = "values";
 
-    /** Whether nothing of them was ever erased. */
+    /** Whether none of the values was ever erased. */
     static boolean whole(JsonNode leaf, byte[] salt, String data) {
         return leaf.has(VALUES)
                 ? SaltedValues.erased(salt, JsonMembers.of(data)).isEmpty()
@@ -31,7 +31,7 @@ final class ValueCheck {
 
     private final Map<Replaced, String> replaced = new LinkedHashMap<>();
 
-    /** Answers what is wrong with them, or null. */
+    /** Returns the flaw of the entry's values, or null. */
     @Nullable
     Flaw of(long seq, JsonNode leaf, byte @Nullable [] salt, @Nullable String data) {
         if (salt == null || data == null) {
@@ -71,7 +71,7 @@ final class ValueCheck {
         }
     }
 
-    /** Entries that lack a value, and no entry says why. */
+    /** The entries that lack a value without a recorded erasure. */
     List<Long> missing() {
         return replaced.keySet().stream().map(Replaced::seq).distinct().toList();
     }

@@ -5,7 +5,10 @@ import org.hito.platform.startup.StartupRefused;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
-/** When the hourly looks through all histories begin: with a million entries they take a core for minutes, which a start needs itself. */
+/**
+ * Delays the hourly checks of the whole audit log after startup. With a million entries they occupy a core for minutes,
+ * which the startup needs.
+ */
 @Component
 public class WholeLooks {
 

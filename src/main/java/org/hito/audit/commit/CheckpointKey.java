@@ -24,12 +24,12 @@ import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.bouncycastle.crypto.params.Ed25519PublicKeyParameters;
 import org.bouncycastle.math.ec.rfc8032.Ed25519;
 
-/** The key that signs checkpoints and commits (Ed25519), made once and kept in a file that only its owner reads. */
+/** The Ed25519 key that signs checkpoints and commits. It is generated once and stored in a file that only its owner can read. */
 public final class CheckpointKey {
 
     private static final String ALGORITHM = "Ed25519";
 
-    /** How X.509 says that the rest is a public key of this algorithm (RFC 8410). */
+    /** The X.509 prefix of a public key of this algorithm (RFC 8410). */
     private static final byte[] BEFORE_PUBLIC_KEY = HexFormat.of().parseHex("302a300506032b6570032100");
 
     private final KeyPair pair;
@@ -43,12 +43,12 @@ public final class CheckpointKey {
         this.secret = new Ed25519PrivateKeyParameters(bytes, 0);
     }
 
-    /** Beside the checkpoints. */
+    /** The key file, in the checkpoint folder. */
     public static Path file(Path data) {
         return data.toAbsolutePath().normalize().resolve("checkpoints").resolve("signing.key");
     }
 
-    /** The first commit and the first checkpoint may ask at once, and have to get the same. */
+    /** Synchronised, because the first commit and the first checkpoint may call it at the same time and must get the same key. */
     public static synchronized CheckpointKey readOrCreate(Path file) {
         try {
             return new CheckpointKey(Files.exists(file) ? read(file) : create(file));

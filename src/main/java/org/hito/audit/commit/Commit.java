@@ -3,15 +3,15 @@ package org.hito.audit.commit;
 import java.util.HexFormat;
 
 /**
- * What a copy of the application wrote in a history by a commit, and without a break before it.
+ * A range of consecutive entries that one instance appended to an audit stream, ending with a commit.
  *
- * @param first number of the first entry
- * @param last number of the last one
- * @param hash of the last one, and so of all before it
+ * @param first the number of the first entry
+ * @param last the number of the last entry
+ * @param hash the hash of the last entry, which covers all earlier ones
  */
 public record Commit(String stream, long first, long last, byte[] hash) {
 
-    /** What is signed. It begins otherwise than all else that is signed with that key. */
+    /** The text to sign. Its prefix distinguishes it from everything else signed with this key. */
     String words() {
         return "commit %s %d %d %s"
                 .formatted(stream, first, last, HexFormat.of().formatHex(hash));

@@ -10,15 +10,18 @@ import java.util.function.ToLongFunction;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /**
- * Whether Hito itself appended what stands at the end of a history: a copy of the application has signed each entry. What a checkpoint
- * has seen is proved by that, and not looked at again.
+ * Checks that Hito itself appended the latest entries of a stream: an instance must have signed each of them. Entries that a
+ * checkpoint covers are already proved and are skipped.
  */
 public final class CommitCheck {
 
-    /** Of a longer run of entries without a signature the others are not named. */
+    /** The maximum number of unsigned entries to report. */
     private static final int NAMED = 500;
 
-    /** Number of signatures that are tried: the first is the right one, unless somebody has put others there or taken entries away. */
+    /**
+     * How many signatures are tried, in two rounds. The first is the right one, unless signatures were added or entries
+     * removed.
+     */
     private static final List<Integer> TRIED = List.of(1, 1_000);
 
     private static final String COVERING =
@@ -31,16 +34,17 @@ public final class CommitCheck {
     private final ToLongFunction<String> proved;
     private final Map<String, Commit> signers = new TreeMap<>();
 
-    /** @param proved number of the last entry of a history that needs no signature */
+    /** @param proved for each stream, the number of the last entry that needs no signature */
     public CommitCheck(JdbcTemplate jdbc, ToLongFunction<String> proved) {
         this.jdbc = jdbc;
         this.proved = proved;
     }
 
     /**
-     * Numbers of the entries that nobody has signed. Entries are committed with their signatures: whoever has read them finds these afterwards.
+     * Returns the numbers of the unsigned entries. Entries are committed with their signatures, so these are visible once
+     * the entries have been read.
      *
-     * @param last number of the last entry that was read
+     * @param last the number of the last entry that was read
      */
     public List<Long> unsigned(String stream, long last) {
         long from = proved.applyAsLong(stream);
@@ -59,7 +63,7 @@ public final class CommitCheck {
         return unsigned;
     }
 
-    /** Number of the last entry that is signed together with this one, or 0 where that is not. */
+    /** The number of the last entry covered by the same signature as this one, or 0 if it is unsigned. */
     private long signedUntil(String stream, long seq) {
         for (int tried : TRIED) {
             for (Signed it : jdbc.query(COVERING, (row, n) -> Signed.of(stream, row), stream, seq, tried)) {
@@ -86,7 +90,7 @@ public final class CommitCheck {
         }
     }
 
-    /** Public keys of all who have signed something that was looked at, each with the first that was met. */
+    /** The public keys of all signers found, each with its first commit. */
     public Map<String, Commit> signers() {
         return signers;
     }

@@ -9,8 +9,8 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /**
- * The key of this copy of the application, for commits. Its file is read again only where it is another one. Where it is gone the key goes on
- * signing until the next checkpoint makes a new one: no commit fails for that.
+ * Caches this instance's key for signing commits, and reloads it only if its file changes. If the file is deleted, the
+ * cached key is used until the next checkpoint creates a new one, so no commit fails.
  */
 @Component
 public class KeptKey {
@@ -18,7 +18,7 @@ public class KeptKey {
     private final Path file;
     private volatile @Nullable Read read;
 
-    /** @param mark by which the file is known to be the same */
+    /** @param mark identifies the version of the file */
     private record Read(CheckpointKey key, String mark) {}
 
     public KeptKey(@Value("${hito.data-dir:./data}") Path data) {

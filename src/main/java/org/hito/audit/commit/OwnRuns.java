@@ -5,12 +5,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Where this copy of the application went on from an entry of its own, its signature stands for all that it wrote there: whoever checks
- * needs the last one only.
+ * Merges this instance's consecutive commits to a stream, so that one signature covers them all and a verifier needs only
+ * the last.
  */
 public final class OwnRuns {
 
-    /** Of histories that nobody has written in for longest the next signature begins anew. */
+    /** The number of streams remembered. For the least recently written ones, the next signature starts a new range. */
     private static final int HISTORIES = 10_000;
 
     private final Map<String, Commit> last = new LinkedHashMap<>(16, 0.75f, true) {
@@ -21,9 +21,10 @@ public final class OwnRuns {
     };
 
     /**
-     * What is to be signed once more was written. It may yet be rolled back: then the history has another end than this one.
+     * Returns the range to sign after new entries were written. If they are rolled back, the stream's head will not match
+     * this range.
      *
-     * @param before hash of the entry that was the last until now
+     * @param before the hash of the previous last entry
      */
     public synchronized Commit with(Commit written, byte[] before) {
         Commit own = last.get(written.stream());

@@ -1,4 +1,4 @@
-/** The key outside the database, and what each commit appended to a history, signed with it. */
+/** Signs the entries that each commit appends to an audit stream, with a key stored outside the database. */
 @NullMarked
 package org.hito.audit.commit;
 

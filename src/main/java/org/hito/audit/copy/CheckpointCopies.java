@@ -16,8 +16,8 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Sends checkpoints to where nobody who holds this server can take them back: folders of other machines, and addresses that keep what
- * is put there. A place that cannot be reached gets what it lacks at the next turn.
+ * Copies checkpoints to places where those who control this server cannot remove them: folders on other machines, and HTTP
+ * endpoints that store uploads. An unreachable destination gets the missing files at the next run.
  */
 @Component
 public class CheckpointCopies {
@@ -27,10 +27,10 @@ public class CheckpointCopies {
     private final List<CopyPlace> places;
     private final Map<CopyPlace, Failure> failures = new ConcurrentHashMap<>();
 
-    /** @param target a folder, or only the host of an address, whose path may hold a secret */
+    /** @param target a folder, or only the host of a URL, whose path may contain a secret */
     public record Failure(String target, String reason) {}
 
-    /** @param places folders, and addresses that begin with http; mail is sent by somebody else who hears of checkpoints */
+    /** @param places folders and URLs that begin with http; another listener handles email addresses */
     CheckpointCopies(@Value("${hito.checkpoints.copies:}") List<String> places) {
         this.places = places.stream()
                 .map(String::strip)
@@ -49,7 +49,7 @@ public class CheckpointCopies {
         places.forEach(it -> send(made.files(), it));
     }
 
-    /** Oldest first, so that a place which has one has all before it. */
+    /** Sends the oldest first, so that a destination with one checkpoint also has all earlier ones. */
     private void send(List<Path> all, CopyPlace place) {
         try {
             Deque<Path> missing = new ArrayDeque<>();

@@ -13,10 +13,10 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.Arrays;
 
-/** Keeps copies of checkpoints by their names; what it has is never written again. */
+/** A destination that stores checkpoint copies by name. Existing copies are never overwritten. */
 interface CopyPlace {
 
-    /** @param content that it should have; another one is no copy, and somebody has changed either */
+    /** @param content the expected content; if it differs, either the copy or the original was changed */
     boolean has(String name, byte[] content) throws IOException, InterruptedException;
 
     void put(String name, byte[] content) throws IOException, InterruptedException;
@@ -52,7 +52,7 @@ interface CopyPlace {
         }
     }
 
-    /** Takes a PUT below it, and answers a HEAD for what it has. */
+    /** A URL that accepts PUT requests for files, and HEAD requests to check whether they exist. */
     record Address(String base) implements CopyPlace {
 
         private static final Duration PATIENCE = Duration.ofSeconds(20);

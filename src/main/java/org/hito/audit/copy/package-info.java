@@ -1,4 +1,4 @@
-/** Sends checkpoints to where nobody who holds this server can take them back. */
+/** Copies checkpoints to places where those who control this server cannot remove them. */
 @NamedInterface("copy")
 @NullMarked
 package org.hito.audit.copy;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Looks at earlier days for a minute in every hour. */
+/** Compares the records of past days with the audit log, for one minute every hour. */
 @Component
 class EarlierDays {
 

@@ -4,8 +4,8 @@ import java.util.List;
 import org.hito.audit.TrailEntry;
 
 /**
- * What was so before the trail told of such things, as the tables of a module have it. It is written into the trail once: a list beside it
- * of what no entry tells could be added to by whoever has the database.
+ * Supplies audit entries for facts that a module's tables held before such events were logged. They are written to the audit
+ * log once, because anyone with database access could extend a separate list of unlogged facts.
  */
 public interface EarlierFacts {
 

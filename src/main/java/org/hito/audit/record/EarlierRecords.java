@@ -31,14 +31,14 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Compares what rows say of earlier days with what the trail said by then: first the ends of the days of which something was written since they
- * were looked at, then those that have entries, from the last one back, as many as fit into the time that it is given, and again from the last
- * one on once all were looked at.
+ * Compares the row history of past days with the audit log as of each day's end. It first checks the days whose history was
+ * written since their last check. It then checks the days that have entries, from the latest backwards for as long as its
+ * time allows, and starts over when all are done.
  */
 @Component
 public class EarlierRecords {
 
-    /** An entry and its row have moments of two clocks: what differs only around midnight is no difference. */
+    /** An entry and its row are timed by different clocks, so a difference that exists only around midnight is ignored. */
     private static final Duration BETWEEN_CLOCKS = Duration.ofMinutes(5);
 
     private final RecordCheck records;
@@ -59,12 +59,15 @@ public class EarlierRecords {
         this.alarms = alarms;
     }
 
-    /** What differed on that day, when it was looked at last. */
+    /** The differences found for that day by its last check. */
     public List<Difference> on(LocalDate day) {
         return found.getOrDefault(day, List.of());
     }
 
-    /** All that was found, each on the last day of which it is said, with the page as of that day. What differs today as well is left out. */
+    /**
+     * All differences found, each on the last day on which it occurs, with a link to the page as of that day. Those that
+     * also exist today are omitted.
+     */
     public List<Difference> last() {
         Set<Difference> told = new HashSet<>(records.last());
         return found.descendingMap().entrySet().stream()
@@ -72,10 +75,10 @@ public class EarlierRecords {
                 .toList();
     }
 
-    /** @param written number of the last transaction that wrote what was said at the end of that day */
+    /** @param written the id of the last transaction that wrote history for the end of that day */
     private record Written(LocalDate day, long written) {}
 
-    /** Looks at days of which something is known to differ, for half of the time at most, and then at as many others as fit. */
+    /** Rechecks the days with known differences for at most half of the time, then checks as many other days as fit. */
     public synchronized void look(Duration time) {
         long end = System.nanoTime() + time.toNanos();
         lookAgain(end - time.dividedBy(2).toNanos());
@@ -103,8 +106,9 @@ public class EarlierRecords {
     }
 
     /**
-     * One value that was changed may differ on each day of several years. So they are looked at in turn, and only in the histories that tell of
-     * what differs: first those that tell something which no other one told. Where something was put back, that is found out of all of them at once.
+     * One changed value may differ on every day of several years. So the days are rechecked in rotation, and only in the
+     * affected streams, starting with days that show a difference no other day shows. If a value was restored, all its days
+     * are rechecked at once.
      */
     private void lookAgain(long end) {
         Set<Difference> gone = new HashSet<>();
@@ -149,7 +153,7 @@ public class EarlierRecords {
         return as(calendar.endOf(day), () -> records.in(histories, kinds));
     }
 
-    /** Looks at one day. */
+    /** Checks one day. */
     public synchronized void look(LocalDate day) {
         looked.put(
                 day,
@@ -165,7 +169,7 @@ public class EarlierRecords {
         remember(day, differences);
     }
 
-    /** What differs today as well has its alarm already. */
+    /** A difference that also exists today already has an alarm. */
     private void remember(LocalDate day, List<Difference> differences) {
         if (differences.isEmpty()) {
             found.remove(day);
@@ -178,7 +182,7 @@ public class EarlierRecords {
                 () -> differences.stream().filter(it -> !today.contains(it)).toList());
     }
 
-    /** Files never change in their rows, and are hashed whenever they are handed out. */
+    /** Compares everything except files: their rows never change, and they are hashed on every download. */
     private List<Difference> as(Instant moment) {
         return as(moment, () -> records.differences(it -> !it.fields().contains(Comparison.EVIDENCE)));
     }
@@ -189,7 +193,10 @@ public class EarlierRecords {
         return Objects.requireNonNull(told.get());
     }
 
-    /** What was written last comes first: whoever changes what was said long ago writes today. */
+    /**
+     * The days whose history was written since their last check, most recently written first, because tampering with old
+     * history is a recent write.
+     */
     private List<LocalDate> writtenSince() {
         LocalDate today = calendar.today();
         Instant begin = past.begin();

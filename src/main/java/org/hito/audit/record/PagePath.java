@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.hito.platform.Ids;
 
-/** Path of the pages of one kind of thing, such as {@code /initiatives/{id}/funding}. */
+/** The path template of a kind of record's page, such as {@code /initiatives/{id}/funding}. */
 public final class PagePath {
 
     private static final String ID = "{id}";
@@ -18,7 +18,7 @@ public final class PagePath {
         this.after = path.substring(id + ID.length());
     }
 
-    /** The thing, if this is one of its pages. */
+    /** Returns the record's id if the path matches the template. */
     public Optional<UUID> thing(String page) {
         return page.startsWith(before) && page.endsWith(after) && page.length() > before.length() + after.length()
                 ? Ids.find(page.substring(before.length(), page.length() - after.length()))

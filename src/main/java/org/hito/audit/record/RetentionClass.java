@@ -1,6 +1,6 @@
 package org.hito.audit.record;
 
-/** Why the law keeps a record as it is, so that a name in it stays when its person is erased. */
+/** The legal reason for retaining a record unchanged, so that a name in it remains when its person is erased. */
 public enum RetentionClass {
     DECISIONS,
     MONEY

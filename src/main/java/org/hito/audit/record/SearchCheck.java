@@ -25,8 +25,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Whether a search finds every entry by what it says: that lies beside the trail, and whoever owns the database can hide an entry there. What
- * was hidden is told first, and put right from the entries afterwards.
+ * Verifies the search index of the audit log. The index is stored outside the hash chain, so the database owner could hide
+ * an entry by editing it. Hidden entries are first logged and then reindexed.
  */
 @Component
 public class SearchCheck implements RecordDeclaration {
@@ -37,10 +37,10 @@ public class SearchCheck implements RecordDeclaration {
     private static final int AT_A_TIME = 1_000;
     private static final int NAMED = 20;
 
-    /** Numbers of transactions that were at work while one was read may be off by so many. */
+    /** A safety margin for the ids of transactions that were running during a read. */
     private static final long NEIGHBOURS = 1_000;
 
-    /** A row that was compared once and not written again since need not be compared again. */
+    /** A row that was verified and has not been written since is skipped. */
     private static final String WRONG =
             """
             SELECT e.stream, e.seq, w.seq IS NULL AS missing, true AS told
@@ -88,12 +88,12 @@ public class SearchCheck implements RecordDeclaration {
     }
 
     /**
-     * @param missing whether nothing is there that it could be found by
-     * @param told whether there is such an entry at all
+     * @param missing whether the entry has no index row
+     * @param told whether the entry exists at all
      */
     private record Wrong(Place place, boolean missing, boolean told) {}
 
-    /** An entry that a search does not find as it should. */
+    /** The difference that reports an entry as hidden from the search. */
     public static Difference hidden(Place place) {
         return differs(place, true);
     }
@@ -138,7 +138,7 @@ public class SearchCheck implements RecordDeclaration {
             compared = now.seen - NEIGHBOURS;
             return found;
         }
-        // of an entry that was changed itself, the words of before are the better ones
+        // if the entry itself was changed, its earlier index text is the more reliable one
         Set<Place> spoiled = entries.flaws(found.stream()
                         .filter(it -> !it.missing)
                         .map(Wrong::place)
@@ -149,7 +149,7 @@ public class SearchCheck implements RecordDeclaration {
                 .toList();
     }
 
-    /** The trail tells what could not be found before it can be found again. */
+    /** Repairs the index, after logging which entries were hidden. */
     @Scheduled(initialDelayString = "#{@wholeLooks.first(2)}", fixedDelayString = "1h")
     public void putRight() {
         Set<Place> seen = new HashSet<>();
@@ -158,7 +158,7 @@ public class SearchCheck implements RecordDeclaration {
             wrong = Objects.requireNonNull(transaction.execute(status -> renewed()));
         } while (seen.addAll(wrong));
         if (!seen.isEmpty()) {
-            // start pages tell what was found last
+            // start pages show the result of the last comparison
             records.compare();
         }
     }
@@ -181,7 +181,7 @@ public class SearchCheck implements RecordDeclaration {
         return places;
     }
 
-    /** Enters, within the transaction that puts it right, what searches did not show as they should. */
+    /** Logs the entries that were hidden from searches. Call it in the transaction that repairs them. */
     public void tell(List<Place> hidden) {
         trail.record(TrailEntry.of(AuditStream.SYSTEM, MENDED)
                 .with("count", hidden.size())
@@ -190,7 +190,7 @@ public class SearchCheck implements RecordDeclaration {
                         hidden.stream().limit(NAMED).map(SearchCheck::named).toList()));
     }
 
-    /** What could not be found once, and can be found since it was told. */
+    /** The resolved alarms about entries that were hidden from the search. */
     public List<TrailAlarm> mended() {
         return jdbc
                 .sql(

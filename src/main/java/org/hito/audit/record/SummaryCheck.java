@@ -13,7 +13,7 @@ import org.hito.audit.Difference;
 import org.hito.audit.RecordCheck;
 import org.springframework.stereotype.Component;
 
-/** Which differences belong on a page that sums something up. */
+/** Finds the differences from the audit log that affect a page with lists or totals. */
 @Component
 public class SummaryCheck {
 
@@ -27,13 +27,13 @@ public class SummaryCheck {
         this.files = files;
     }
 
-    /** Of those that were found already. */
+    /** Selects the page's differences among those already known. */
     public Predicate<Difference> shownOn(String page) {
         List<Summary> all = summaries(page);
         return it -> all.stream().anyMatch(summary -> summary.covers(it));
     }
 
-    /** Compares what the page shows: all that the same histories tell of in one go. */
+    /** Compares the records that the page shows, in one pass for those that share the same streams. */
     public List<Difference> on(String page) {
         List<Summary> all = summaries(page);
         List<Summary> compared = all.stream().filter(Summary::compared).toList();

@@ -19,8 +19,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Writes {@link EarlierFacts} into the trail at the first start that does not find them there, before anybody can ask for a page. Since when
- * rows of earlier days are kept is told as well: days before that are compared with nothing.
+ * Writes the {@link EarlierFacts} to the audit log once, at startup and before any page is served. It also logs when the row
+ * history begins, because earlier days are not compared.
  */
 @Component
 class TellEarlierFacts implements RecordDeclaration, SmartLifecycle {
@@ -63,7 +63,7 @@ class TellEarlierFacts implements RecordDeclaration, SmartLifecycle {
         }
     }
 
-    /** Of several copies that start at once one does it. */
+    /** If several instances start at once, only one writes the entries. */
     private void tell() {
         jdbc.sql("SELECT pg_advisory_xact_lock(hashtext(?))")
                 .param(TOLD)
@@ -82,7 +82,7 @@ class TellEarlierFacts implements RecordDeclaration, SmartLifecycle {
                 .single();
     }
 
-    /** Null where everything is kept from the first row on. */
+    /** When the row history begins, or null if it is complete. */
     private @Nullable String since() {
         return jdbc.sql("SELECT at FROM past_begin WHERE isfinite(at)")
                 .query((row, n) -> row.getTimestamp(1).toInstant().toString())

@@ -27,9 +27,9 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Finds records by a query whose columns are called like the fields of the entries. Beside them it tells whose history they stand in: the
- * {@code initiative} or, where that is null, the {@code body}; without either column it is that of the system. A column whose name ends with
- * {@code :json} is read as such; whoever spoils one does not stop the comparison.
+ * Builds the table side of a comparison from a query whose columns are named like the fields of the audit entries. The
+ * column {@code initiative}, or {@code body} if that is null, gives the audit stream; without either it is the system
+ * stream. A column whose name ends in {@code :json} is parsed as JSON, and invalid JSON does not stop the comparison.
  */
 @Component
 public class TrailedRows {
@@ -41,7 +41,7 @@ public class TrailedRows {
     private final JdbcClient jdbc;
     private final JsonMapper json;
 
-    /** By query, because kinds are made anew for each comparison. */
+    /** Cached by query, because the comparisons are created anew for each check. */
     private final Map<String, Boolean> withInitiatives = new ConcurrentHashMap<>();
 
     TrailedRows(JdbcClient jdbc, JsonMapper json) {
@@ -52,21 +52,21 @@ public class TrailedRows {
     }
 
     /**
-     * @param page path of the pages that show such records: {@code /rounds/{id}}
-     * @param thing column with the id of the page
+     * @param page the path of the page that shows such a record: {@code /rounds/{id}}
+     * @param thing the column with the id in that path
      */
     public Rows of(String page, String thing, String query) {
         return of(page, thing, query, values -> {});
     }
 
-    /** @param derive puts what no query can tell beside the values that it was made of */
+    /** @param derive adds values that SQL cannot compute to those of the row */
     public Rows of(String page, String thing, String query, Consumer<Map<String, @Nullable Object>> derive) {
         return new Queried(page, thing, query, derive);
     }
 
     /**
-     * Of records that their page does not show and only tells the differences of: as of an earlier day it tells those that the last look at
-     * that day found, and does not wait for a new one.
+     * For records that their page does not show, but whose differences it reports. As of a past date, the page uses the last
+     * check of that day instead of waiting for a new one.
      */
     public Rows unshown(String page, String thing, String query, Consumer<Map<String, @Nullable Object>> derive) {
         return new Queried(page, thing, query, derive) {
@@ -77,7 +77,7 @@ public class TrailedRows {
         };
     }
 
-    /** Derives a list of moments as entries tell them, not as the database writes JSON. */
+    /** Converts a list of timestamps from the database's JSON format to that of audit entries. */
     public static Consumer<Map<String, @Nullable Object>> moments(String field) {
         return values -> {
             if (values.get(field) instanceof List<?> moments) {
@@ -88,7 +88,7 @@ public class TrailedRows {
         };
     }
 
-    /** The same of a single one that stands in JSON. */
+    /** The same for a single timestamp in JSON. */
     public static Consumer<Map<String, @Nullable Object>> moment(String field) {
         return values -> {
             if (values.get(field) instanceof String written) {
@@ -152,7 +152,7 @@ public class TrailedRows {
                     .param(asked.value()));
         }
 
-        /** The ids are written out: a plan for any two of them would expect a handful of rows between. */
+        /** The ids are inlined, because a generic plan would expect only a few rows between them. */
         @Override
         public List<Row> of(Share share) {
             if (!tellsInitiatives()) {
@@ -222,7 +222,7 @@ public class TrailedRows {
         return values;
     }
 
-    /** Moments as entries tell them. */
+    /** Formats timestamps as audit entries do. */
     private static @Nullable Object value(@Nullable Object value) {
         if (value instanceof Timestamp moment) {
             return moment.toInstant().toString();

@@ -4,11 +4,11 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** What entries are found by. It is taken up before each search, and every hour, so that nobody who searches waits for much. */
+/** Maintains the search index of the audit log. It is updated before each search and every hour, so that no search waits long. */
 @Component
 public class EntryWords {
 
-    /** In the order of time, so that who goes back in it finds neighbours on one page of the table. */
+    /** Inserts in time order, so that a search going back in time finds neighbouring entries on the same table page. */
     private static final String NEW =
             """
             WITH asked AS MATERIALIZED (
@@ -30,7 +30,7 @@ public class EntryWords {
         this.jdbc = jdbc;
     }
 
-    /** Whatever was written since the last time. */
+    /** Indexes the entries written since the last run. */
     @Scheduled(initialDelayString = "1m", fixedDelayString = "1h")
     public void takeUp() {
         jdbc.sql(NEW).update();

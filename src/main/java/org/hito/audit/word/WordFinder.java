@@ -10,18 +10,21 @@ import org.springframework.jdbc.core.RowMapper;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
 /**
- * The newest rows of {@code audit_word w} that meet some conditions. No index knows both words and time, so what many entries have is
- * found by going back in time, and what few have by the index of words.
+ * Builds and runs a query for the newest rows of {@code audit_word w} that meet some conditions. No index covers both text
+ * and time, so common terms are found by scanning back in time and rare ones through the text index.
  */
 public final class WordFinder {
 
-    /** Of so many newest entries those that fit are often enough to fill a page. */
+    /** The number of newest entries scanned first. Their matches often fill a page. */
     private static final int NEWEST = 2000;
 
-    /** What more entries have is not gathered to be put in order. */
+    /** A term with more matches than this is not collected and sorted. */
     private static final int RARE = 5000;
 
-    /** Each row that the index finds is compared with each id again, and what names more things is seldom rare. */
+    /**
+     * The most ids for which the index is used. Each row that it finds is compared with every id again, and a term that
+     * matches more records is seldom rare.
+     */
     public static final int FEW_IDS = 200;
 
     private static final String ORDER = " ORDER BY w.at DESC, w.stream, w.seq DESC";
@@ -30,7 +33,7 @@ public final class WordFinder {
     private static final String AMONG_NEWEST = "SELECT w.stream, w.seq FROM (SELECT * FROM audit_word w WHERE true%s"
             + FIRST + NEWEST + ") w WHERE true%s" + FIRST + "%d";
 
-    /** Says how many it has gathered: all, unless they are as many as it may. */
+    /** Also returns the number of rows collected, which is complete unless it equals the limit. */
     private static final String AMONG_RARE =
             """
             WITH found AS MATERIALIZED (SELECT w.stream, w.seq, w.at FROM audit_word w WHERE true%s%s)
@@ -40,20 +43,20 @@ public final class WordFinder {
 
     private static final String AMONG_ALL = "SELECT w.stream, w.seq FROM audit_word w WHERE true%s%s" + FIRST + "%d";
 
-    /** So many entries are looked up one by one in the time that it takes to gather some ten thousand ids. */
+    /** Looking up this many entries individually takes as long as collecting some ten thousand ids. */
     static final int ONE_BY_ONE = 7000;
 
-    /** The ids are gathered once the first row needs them. */
+    /** The ids are collected only when the first row needs them. */
     private static final String AMONG_COUNTED = "SELECT w.stream, w.seq FROM (SELECT *, row_number() OVER (" + ORDER
             + ") AS place FROM audit_word w WHERE true%s) w WHERE true%s AND CASE WHEN w.place <= " + ONE_BY_ONE
             + " THEN %s ELSE jsonb_exists_any((SELECT jsonb_object_agg(id, 0) FROM (%s) it), w.about) END" + FIRST
             + "%d";
 
-    /** Kind, event and actor stand before the ids of things. */
+    /** The array starts with the category, the event and the acting user, followed by the record ids. */
     private static final String LOOKED_UP =
             "EXISTS (SELECT 1 FROM (%s) it WHERE it.id = ANY (CAST(w.about[4:] AS uuid[])) OFFSET 0)";
 
-    /** Each event that there is takes one step through the index, and those of these kinds give their newest. */
+    /** Finds each event type with one index lookup, and takes the newest entries of those in the categories. */
     private static final String AMONG_KINDS =
             """
             WITH RECURSIVE told (event) AS (SELECT min(event) FROM audit_word
@@ -62,7 +65,7 @@ public final class WordFinder {
             """
                     + FIRST + "%3$d) w WHERE audit_about(told.event, NULL, '', '') && %2$s" + FIRST + "%3$d";
 
-    /** Where an entry stands. */
+    /** The location of an entry. */
     public record Found(String stream, long seq) {}
 
     private static final RowMapper<Found> FOUND = (row, n) -> new Found(row.getString(1), row.getLong(2));
@@ -75,36 +78,36 @@ public final class WordFinder {
     private @Nullable String many;
     private Collection<String> kinds = List.of();
 
-    /** Answers what stands for it in a condition. */
+    /** Binds a parameter and returns its placeholder. */
     public String value(Object value) {
         String name = "v" + values.size();
         values.put(name, value);
         return ":" + name;
     }
 
-    /** They are hidden from the planner, which reads the whole table for what it takes to be common. */
+    /** Binds a text array and hides it from the planner, which would scan the whole table for values that it considers common. */
     public String texts(Collection<?> texts) {
         return "CAST((SELECT " + value(texts.stream().map(Object::toString).toArray(String[]::new)) + ") AS text[])";
     }
 
-    /** A condition that says where to look, such as a time. */
+    /** Adds a condition that limits the range to search, such as a period. */
     public void within(String condition) {
         bounds.append(" AND (").append(condition).append(')');
     }
 
-    /** Entries are of one of these events, or of what stands before their dot; none for all. */
+    /** Restricts the search to these events or event categories; empty for all. */
     public void ofKinds(Collection<String> kinds) {
         this.kinds = kinds;
     }
 
     /**
-     * Entries are of one of these events, or by or about one of these ids.
+     * Requires an entry to have one of these events, or to be by or about one of these ids.
      *
-     * @param otherwise conditions that do as well, each of which an index answers
+     * @param otherwise alternative conditions, each of which can use an index
      */
     public void about(Collection<?> ids, List<String> otherwise) {
         String wanted = texts(ids);
-        // an object finds a key by halves, where two arrays are compared each with each
+        // a JSON object finds a key by binary search, whereas two arrays are compared pairwise
         String quickly = "jsonb_exists_any((SELECT jsonb_object(%1$s, %1$s)), w.about)".formatted(wanted);
         boolean few = ids.size() <= FEW_IDS;
         rowByRow.append(anyOf(quickly, otherwise));
@@ -113,9 +116,9 @@ public final class WordFinder {
     }
 
     /**
-     * Entries are about one of more things than can be named.
+     * Requires an entry to be about one of a set of records that is too large to list.
      *
-     * @param query for their ids, in a column {@code id} by which an index finds each
+     * @param query selects their ids, in an indexed column {@code id}
      */
     public void aboutOneOf(String query) {
         many = query;

@@ -1,4 +1,4 @@
-/** What entries are found by, kept beside the trail so that a search need not read all of it. */
+/** The search index of the audit log, which saves a search from reading every entry. */
 @NamedInterface("word")
 @NullMarked
 package org.hito.audit.word;
