@@ -16,7 +16,7 @@ import org.hito.council.round.RoundList;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What became of the remarks and conditions of the last decision on the same matter. */
+/** The status of the remarks and conditions of the last decision on the same matter. */
 @Component
 class PreviousDecision {
 
