@@ -21,7 +21,8 @@ public class BulkCommands {
     }
 
     /**
-     * A row that is rejected does not stop the others. The notice says how many were rejected, and why the first one was.
+     * A row that is rejected does not stop the others. The flash message says how many were rejected, and why the first one
+     * was.
      *
      * @throws ProblemException that of the first row, if all were rejected
      */

@@ -146,7 +146,7 @@ public record CommandDefinition<S, R>(
         return result;
     }
 
-    /** The page to return to, without a notice. */
+    /** The page to return to, without a flash message. */
     public Redirect back(S subject, Target target) {
         return new Redirect(route.back().isEmpty() ? subjects.page(subject) : target.expand(route.back()), Map.of());
     }

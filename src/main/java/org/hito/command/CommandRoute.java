@@ -51,7 +51,7 @@ public @interface CommandRoute {
     /** The page to return to, with the variables of the page path. The default is the subject's page. */
     String back() default "";
 
-    /** Which errors the page reports as a notice. Other errors get the error page. */
+    /** Which errors the page reports as a flash message. Other errors get the error page. */
     Errors errors() default Errors.INVALID_FIELDS;
 
     /** Whether a hand-written controller serves the page path and calls {@link Commands}. */

@@ -6,9 +6,9 @@ import org.hito.form.FormValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a page shows about somebody else's change after a stale form was submitted.
+ * Describes another user's change, for the page shown after a stale form was submitted.
  *
- * @param saved the current values of the fields that the other person changed
+ * @param saved the current values of the fields that the other user changed
  * @param contested the labels of the fields that both changed
  */
 public record EditConflict(LastChanges.@Nullable LastChange last, List<FormValue> saved, List<String> contested) {}

@@ -14,7 +14,7 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.util.pattern.PathPatternParser;
 
-/** Rolls back a page's request whose {@link Doubts} the user has not confirmed yet, and asks about them. */
+/** Rolls back a page's request if the user has not yet confirmed its {@link Doubts}, and shows them for confirmation. */
 public final class OpenDoubts extends RuntimeException {
 
     /** The parameter that repeats the text of each doubt that the user has read. */

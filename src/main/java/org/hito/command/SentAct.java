@@ -7,10 +7,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What comes with an act that needs a reason and may have a day.
+ * The request body of a command that needs a reason and may have an end date.
  *
- * @param until day on which it ends by itself, where the act has one
- * @param others keys that no act takes
+ * @param until the date on which the action ends automatically, if it has one
+ * @param others unknown keys
  */
 public record SentAct(
         @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String grounds,

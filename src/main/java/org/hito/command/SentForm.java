@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A filled-in form as a client sends it: {@code {"data":{...}}}.
+ * The request body with a completed form: {@code {"data":{...}}}.
  *
- * @param beside what stands beside the data, where nothing may
+ * @param beside keys other than {@code data}, which are not allowed
  */
 public record SentForm(
         @Schema(requiredMode = RequiredMode.REQUIRED, description = "The answers, by the keys of the form") @Nullable

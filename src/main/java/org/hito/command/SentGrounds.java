@@ -6,9 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What comes with an act that takes reasons and nothing else.
+ * The request body of a command that takes only a reason.
  *
- * @param others keys that have no place in it
+ * @param others unknown keys
  */
 public record SentGrounds(
         @Nullable String grounds, @JsonAnySetter @Schema(hidden = true) @Nullable Map<String, @Nullable Object> others)
