@@ -8,10 +8,10 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What whoever wants to hear an advisory council passes; see {@link OpinionRequest}.
+ * The input for consulting an advisory council; see {@link OpinionRequest}.
  *
- * @param project set for a project at a gate, else null
- * @param deadline until when opinions are taken
+ * @param project set for a project at a gate, otherwise null
+ * @param deadline until when opinions are accepted
  */
 public record AdviceQuestion(
         UUID body,

@@ -6,13 +6,13 @@ import org.hito.council.body.FirmPost;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One who was asked, with the seat held that day.
+ * An adviser who was consulted, with the seat held on that day.
  *
- * @param given null while the adviser has not answered
+ * @param given null until the adviser has answered
  */
 public record Adviser(
         UUID seat, int ordinal, UUID person, String institution, @Nullable FirmPost post, @Nullable Given given) {
 
-    /** A personal opinion with its grounds. */
+    /** A personal opinion with its reason. */
     public record Given(Opinion opinion, String grounds, Instant at) {}
 }

@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Asks everybody who holds a seat today. The id of the request is the business key of {@code advisory-opinion}. */
+/** Starts a consultation of all current seat holders. Its id is the business key of {@code advisory-opinion}. */
 @Component
 public class AskAdvisers {
 
@@ -25,7 +25,7 @@ public class AskAdvisers {
         this.clock = clock;
     }
 
-    /** @return empty where no seat is held, and nobody is asked */
+    /** @return empty if all seats are vacant, in which case no consultation starts */
     @Transactional(propagation = Propagation.MANDATORY)
     public Optional<UUID> execute(AdviceQuestion question) {
         List<Adviser> advisers = bodies.seats(question.body()).stream()

@@ -112,7 +112,7 @@ public class CloseConsultation
         return None.NONE;
     }
 
-    /** Closes what is still open. */
+    /** Closes the consultation if it is still open. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void byProcess(UUID id) {
         OpinionRequest request = table.lock(id);

@@ -1,6 +1,6 @@
 package org.hito.council.advisory;
 
-/** Why no more opinions are taken. */
+/** The reason why a consultation was closed. */
 public enum ConsultationEnd {
     ALL_ANSWERED,
     DEADLINE,

@@ -30,8 +30,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Consultations as their readers see them: the team and the auditor always; the deciding body once they are closed, and not
- * its recused members; an adviser the question at once, and what the others said once it is closed. For anybody else they do not exist.
+ * Loads consultations, limited to what the current user may see. The team and auditors always see them. The deciding body
+ * sees them once they are closed, except for its recused members. An adviser sees the question at once, and the other
+ * opinions after closing. For all other users they do not exist.
  */
 @Component
 public class Consultations {
@@ -67,7 +68,7 @@ public class Consultations {
         this.past = past;
     }
 
-    /** What the acting person is to these consultations now. */
+    /** The current user's relation to these consultations. */
     public OpinionStanding standing(Collection<OpinionRequest> requests) {
         UUID person = currentActor.person();
         Set<UUID> about = requests.stream().map(OpinionRequest::initiative).collect(Collectors.toSet());
@@ -94,7 +95,7 @@ public class Consultations {
         return seen(request, sight(request)).orElseThrow(() -> new NotFound("problem.opinion-not-found"));
     }
 
-    /** Those that the acting person sees, newest first. */
+    /** The initiative's consultations that the current user can see, newest first. */
     public List<OpinionRequest> in(UUID initiative) {
         return initiatives.find(initiative).map(this::in).orElse(List.of());
     }
@@ -106,7 +107,7 @@ public class Consultations {
                 .toList();
     }
 
-    /** Those of a body that the acting person sees, newest first; a page may have fewer than there is room for. */
+    /** The body's consultations that the current user can see, newest first. A page may have fewer items than the limit. */
     public PageOf<OpinionRequest> before(UUID body, @Nullable String after, int limit) {
         return PageOf.cut(
                         table.ofBody(body, Cursor.parse(after, 2), limit + 1),
@@ -126,7 +127,7 @@ public class Consultations {
                 .toList();
     }
 
-    /** What was asked in a phase, oldest first, for its dossier. */
+    /** The consultations of a phase, oldest first, for its dossier. */
     public List<OpinionRequest> of(UUID initiative, Phase phase) {
         return table.ofInitiative(initiative).stream()
                 .filter(it -> it.phase() == phase)
@@ -134,22 +135,22 @@ public class Consultations {
                 .toList();
     }
 
-    /** What was asked about a project, newest first, for whoever decides about it. */
+    /** The consultations about a project, newest first, for those who decide on it. */
     public List<OpinionRequest> ofProject(UUID project) {
         return table.ofProject(project);
     }
 
-    /** How many were asked, whatever the reader sees of them, by consultation. */
+    /** The number of advisers in each consultation, regardless of how many the user can see. */
     public Map<UUID, Integer> asked(Collection<OpinionRequest> requests) {
         return table.asked(requests.stream().map(OpinionRequest::id).toList());
     }
 
-    /** As it stands, for the process that it moves. */
+    /** Loads a consultation for its process, without a permission check. */
     public OpinionRequest get(UUID id) {
         return table.get(id);
     }
 
-    /** For whoever has their tasks. */
+    /** The titles of consultations, for users who have their tasks. */
     public Map<UUID, String> titles(Collection<UUID> ids) {
         return table.titles(ids);
     }
@@ -158,7 +159,7 @@ public class Consultations {
         return access.sight(initiatives.get(request.initiative()));
     }
 
-    /** While opinions are taken, advisers read their own only, so that each is a personal one. */
+    /** While a consultation is open, advisers see only their own opinion, so that each is independent. */
     private Optional<OpinionRequest> seen(OpinionRequest request, Sight sight) {
         List<Adviser> own = own(request);
         return switch (sight) {
@@ -172,7 +173,7 @@ public class Consultations {
         };
     }
 
-    /** A body reads what advisers said about a project once it is asked about that project itself. */
+    /** A body can read the opinions on a project only after that project has been submitted to it. */
     private boolean decidesOn(OpinionRequest request) {
         return request.project() == null || rounds.wasAskedAbout(request.project());
     }

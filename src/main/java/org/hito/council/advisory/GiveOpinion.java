@@ -12,8 +12,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * An adviser answers in person (Q31). Whatever way a task came into somebody's hands, only the person who was asked, and
- * who still holds the seat, is heard.
+ * Records an adviser's personal opinion (Q31). Only the person who was consulted, and who still holds the seat, may answer,
+ * no matter who has the task.
  */
 @Component
 public class GiveOpinion {
@@ -43,7 +43,7 @@ public class GiveOpinion {
                 .unless(asked != null && asked.given() != null, () -> StateMoved.slip("problem.opinion-given"));
     }
 
-    /** By the task of a seat, which its caller completes. */
+    /** Records the opinion from a seat's task. The caller completes the task. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void byTask(UUID id, UUID seat, Opinion opinion, String grounds) {
         OpinionRequest request = table.lock(id);

@@ -1,6 +1,6 @@
 package org.hito.council.advisory;
 
-/** What an adviser thinks of what was asked. */
+/** An adviser's answer in a consultation. */
 public enum Opinion {
     FAVOURABLE,
     FAVOURABLE_WITH_REMARKS,

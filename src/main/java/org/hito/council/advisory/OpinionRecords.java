@@ -172,7 +172,7 @@ class OpinionRecords implements RecordDeclaration {
         return rows.of(PAGE, REQUEST, query);
     }
 
-    /** Entries of earlier versions tell only the names of the papers, with what each said. */
+    /** Entries from earlier versions have only each document's name and hash. */
     private static void given(Map<String, @Nullable Object> request) {
         Map<String, @Nullable Object> said = new LinkedHashMap<>();
         if (request.get(PAPERS) instanceof List<?> papers) {

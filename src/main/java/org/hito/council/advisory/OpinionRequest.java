@@ -9,12 +9,12 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an advisory council was asked, with everybody who was.
+ * A consultation of an advisory council, with all advisers who were asked.
  *
- * @param phase whose dossier the answers go into, or null
- * @param project set for a project at a gate, else null
- * @param end null while opinions are taken
- * @param advisers in the order of their seats
+ * @param phase the phase whose dossier includes the answers, or null
+ * @param project set for a project at a gate, otherwise null
+ * @param end null while it is open
+ * @param advisers in seat order
  */
 public record OpinionRequest(
         UUID id,
@@ -38,7 +38,7 @@ public record OpinionRequest(
                 id, body, initiative, phase, project, title, text, papers, askedAt, deadline, end, List.copyOf(others));
     }
 
-    /** Where this person was asked. */
+    /** Returns this person's adviser entry, if they were consulted. */
     public Optional<Adviser> adviser(UUID person) {
         return advisers.stream().filter(it -> it.person().equals(person)).findFirst();
     }
@@ -51,7 +51,7 @@ public record OpinionRequest(
         return missing().isEmpty();
     }
 
-    /** Those who gave none. */
+    /** The advisers who have not answered. */
     public List<Adviser> missing() {
         return advisers.stream().filter(it -> it.given() == null).toList();
     }

@@ -9,16 +9,16 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
 /**
- * What the acting person is to some consultations, read once for all of them.
+ * The current user's relation to some consultations, loaded once for all of them.
  *
- * @param seats that the person holds today
- * @param directed initiatives that the person directs
- * @param initiatives where those of the consultations stand
+ * @param seats the seats that the user holds today
+ * @param directed the initiatives that the user directs
+ * @param initiatives the status of the consultations' initiatives
  */
 public record OpinionStanding(
         UUID person, Instant now, Set<UUID> seats, Set<UUID> directed, Map<UUID, InitiativeStatus> initiatives) {
 
-    /** While opinions are taken; they rest while the initiative is on hold. */
+    /** Requires an open consultation. A consultation is paused while its initiative is on hold. */
     Permission whileOpen(OpinionRequest request, Permission permission) {
         InitiativeStatus status = initiatives.get(request.initiative());
         Permission open = permission.unless(!request.open(), () -> new StateMoved("problem.consultation-closed"));

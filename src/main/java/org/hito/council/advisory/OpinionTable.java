@@ -17,7 +17,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Rows of requests and of those who were asked. */
+/** SQL access to consultations and their advisers. */
 @Component
 class OpinionTable {
 
@@ -33,7 +33,10 @@ class OpinionTable {
             FROM council_opinion_request q
             """;
 
-    /** The acting person sees the initiative, or was asked; whoever sees none and was never asked is spared looking at each. */
+    /**
+     * The current user can see the initiative or was consulted. The per-row check is skipped for a user who sees no
+     * initiative and was never consulted.
+     */
     private static final String KNOWN =
             """
             (%s OR EXISTS (SELECT 1 FROM council_opinion WHERE person = :person))
@@ -94,7 +97,7 @@ class OpinionTable {
                 .orElseThrow(() -> new NotFound("problem.opinion-not-found"));
     }
 
-    /** With its row locked, so that opinions and the end come one after another. It is read once it is, with what came before. */
+    /** Locks the row, so that opinions and closing are serialised. It reads after locking, to see earlier commits. */
     OpinionRequest lock(UUID id) {
         jdbc.sql("SELECT id FROM council_opinion_request WHERE id = ? FOR UPDATE")
                 .param(id)
@@ -112,9 +115,9 @@ class OpinionTable {
     }
 
     /**
-     * Those that the acting person may see anything of, the newest first, one row more than asked for.
+     * The body's consultations that the current user may at least partly see, newest first, with one extra row for paging.
      *
-     * @param after of the last one that is known, or null
+     * @param after the cursor of the last row already read, or null
      */
     List<OpinionRequest> ofBody(UUID body, @Nullable Cursor after, int rows) {
         var query = access.bind(jdbc.sql(REQUESTS + " WHERE q.body = :body AND " + KNOWN

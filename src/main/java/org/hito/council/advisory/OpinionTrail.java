@@ -14,7 +14,7 @@ import org.hito.identity.People;
 import org.hito.identity.PersonView;
 import org.springframework.stereotype.Component;
 
-/** What the trail keeps of a consultation, in the stream of its initiative. */
+/** Writes the audit entries of a consultation to the stream of its initiative. */
 @Component
 class OpinionTrail {
 

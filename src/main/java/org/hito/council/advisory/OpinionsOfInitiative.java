@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Open consultations end with their initiative, and get the time back that it was on hold. */
+/** Closes open consultations when their initiative is withdrawn, and extends their deadlines by the time that it was on hold. */
 @Component
 class OpinionsOfInitiative {
 

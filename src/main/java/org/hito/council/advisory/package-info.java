@@ -1,6 +1,6 @@
 /**
- * What an advisory council is asked and what each of its members answers in person (Q31): an opinion by a date, never a
- * veto. Whoever asks passes text, papers and date; nobody stands in for an adviser.
+ * Consultations of advisory councils (Q31). Each member gives a personal opinion by a deadline, never a veto. The caller
+ * supplies the text, the documents and the deadline. Advisers have no substitutes.
  */
 @NullMarked
 @NamedInterface("advisory")

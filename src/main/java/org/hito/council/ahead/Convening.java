@@ -6,7 +6,7 @@ import org.hito.council.body.Body;
 import org.hito.council.session.SessionAccess;
 import org.springframework.stereotype.Component;
 
-/** Bodies that the reader of a page may call to a session, as {@code @convening}. */
+/** Lists the bodies that the current user may convene. Templates use it as {@code @convening}. */
 @Component("convening")
 public class Convening {
 

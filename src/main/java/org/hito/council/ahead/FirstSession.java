@@ -5,7 +5,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** A council meets for the first time. */
+/** The onboarding step in which a council holds its first session. */
 @Component
 @Order(40)
 class FirstSession implements FirstStep {

@@ -14,11 +14,14 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** When bodies meet next. The day may be known to everybody who waits for a body; the session itself is seen by fewer. */
+/**
+ * Finds the next session of each body. Its date may be shown to anyone waiting for the body's decision, although fewer users
+ * can see the session itself.
+ */
 @Component
 public class NextSessions {
 
-    /** @param items matters on its agenda that are not decided */
+    /** @param items the undecided matters on its agenda */
     public record Next(UUID id, UUID body, Instant planned, SessionStatus status, List<UUID> items) {}
 
     private final JdbcClient jdbc;
@@ -29,7 +32,7 @@ public class NextSessions {
         this.calendar = calendar;
     }
 
-    /** By body; one that is called to none is left out. */
+    /** By body. A body with no convened session is omitted. */
     public Map<UUID, Next> of(Collection<UUID> bodies) {
         return jdbc
                 .sql(

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Answers what rounds ask of the session that votes on them, each by one small question. */
+/** Gives rounds the facts about the session in which they are voted on, each with one small query. */
 @Component
 class PointsAtSession implements AtSession {
 

@@ -14,7 +14,10 @@ import org.hito.workflow.task.AwaitedActs;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What a session did not decide, ties included, and nobody asks in writing waits for the secretary of that session to put it on the next agenda. */
+/**
+ * Reminds a session's secretary to put matters on the next agenda: those that the session did not decide, including ties,
+ * and that are not being voted on in writing.
+ */
 @Component
 class PointsAwaited implements AwaitedActs {
 

@@ -13,7 +13,7 @@ import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
-/** What is proposed for an agenda waits for whoever convenes the body: on the session that is called already, or on the next one. */
+/** Reminds a body's convener of proposed agenda items, for the session that is already convened or for the next one. */
 @Component
 class ProposalsAwaited implements AwaitedActs {
 

@@ -15,7 +15,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Beside a ballot task: the round with its papers, and what was remarked in earlier rounds. */
+/** Shows the round, its documents and the remarks of earlier rounds next to a ballot task. */
 @Component
 class RoundAside implements TaskAside {
 

@@ -9,7 +9,7 @@ import org.hito.council.round.RoundList;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Open rounds by their deadline, for reminders. */
+/** Finds open rounds by their deadline, for reminders. */
 @Component
 public class RoundsClosing {
 
@@ -21,7 +21,7 @@ public class RoundsClosing {
         this.rounds = rounds;
     }
 
-    /** Those whose deadline lies between the two moments. */
+    /** The open rounds whose deadline is between the two instants. */
     public List<Round> between(Instant from, Instant to) {
         return rounds.all(jdbc.sql("SELECT id FROM council_round WHERE status = 'OPEN' AND deadline BETWEEN ? AND ?")
                 .params(Timestamp.from(from), Timestamp.from(to))

@@ -6,7 +6,7 @@ import org.hito.workflow.task.TaskAside;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** The tasks of a session are done on its page, where everything else of it is. */
+/** Sends the user from a session's tasks to the session's page, where they are done. */
 @Component
 class SessionAside implements TaskAside {
 

@@ -17,11 +17,14 @@ import org.hito.workflow.task.AwaitedActs;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** An open vote that lost too many seats to have a quorum waits for its chair: once closed it is called again, with the seats of today. */
+/**
+ * Alerts the chair to an open round that has lost too many seats to reach its quorum. Once the chair closes it, it is called
+ * again with the current seats.
+ */
 @Component
 class VotesWithoutQuorum implements AwaitedActs {
 
-    /** Ours: more than a council has open at a time. */
+    /** The limit is Hito's own choice: more rounds than a council has open at a time. */
     private static final String OPEN =
             """
             SELECT r.id FROM council_round r JOIN council_item i ON i.id = r.item

@@ -1,6 +1,6 @@
 /**
- * What lies ahead of a body: its next session, what waits for the next agenda, as whoever convenes it finds it on the start page, and
- * what votes have to know of the session that takes them up.
+ * A body's upcoming work: its next session, the matters waiting for the next agenda as shown on the convener's start page,
+ * and the session facts that rounds need.
  */
 @NamedInterface("ahead")
 @NullMarked

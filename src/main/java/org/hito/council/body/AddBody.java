@@ -67,7 +67,10 @@ public class AddBody implements InputCommand<None, AddBody.NewBody, Body> {
         this.clock = clock;
     }
 
-    /** @param initiative the one that it belongs to, needed for an advisory council; without it, a body of the community */
+    /**
+     * @param initiative the initiative that it belongs to, required for an advisory council; if omitted, the body belongs to
+     *     the community
+     */
     public record NewBody(
             @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable BodyKind kind,
             @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String name,

@@ -24,7 +24,7 @@ import org.springframework.http.HttpStatus;
         errors = CommandRoute.Errors.ALL)
 public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
 
-    /** An advisory council is nine people of nine firms (Q31). */
+    /** An advisory council has nine members from nine firms (Q31). */
     private static final int ADVISERS = 9;
 
     private final Administration administration;
@@ -46,7 +46,7 @@ public class AddSeat implements InputCommand<Body, AddSeat.NewSeat, Body> {
         this.calendar = calendar;
     }
 
-    /** An advisory council has its nine. */
+    /** Whether an advisory council already has its nine seats. */
     public static boolean full(BodyKind kind, int seats) {
         return kind == BodyKind.ADVISORY_COUNCIL && seats >= ADVISERS;
     }

@@ -17,8 +17,8 @@ import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 
 /**
- * Every adviser is of a firm of this cluster (Q31): no seat is made for another institution, and nobody is seated for one, nor
- * two for one firm, whatever name it goes by. A firm that left the register later is pointed out, and its adviser stays.
+ * Ensures that every adviser belongs to a firm of the cluster (Q31). Other institutions get neither a seat nor a holder, and
+ * no firm gets two seats under any of its names. A firm that later leaves the directory is flagged, but its adviser stays.
  */
 @Component
 public class AdviserFirms {
@@ -36,17 +36,17 @@ public class AdviserFirms {
     }
 
     /**
-     * What a reader of an advisory council is told of its seats.
+     * The warnings about an advisory council's seats.
      *
-     * @param strangers seats of other institutions
-     * @param twice seats of a firm that has another one too, as two firms with seats became one
+     * @param strangers the seats of institutions outside the cluster
+     * @param twice the seats of a firm that has two, because two firms with seats merged
      */
     public record Found(Set<UUID> strangers, Set<UUID> twice) {
 
         static final Found NOTHING = new Found(Set.of(), Set.of());
     }
 
-    /** Nothing for a reader who does not see the initiative and does not keep its seats. */
+    /** Returns no warnings unless the user can see the initiative or is an administrator. */
     public Found found(Body body, List<Seat> seats) {
         UUID initiative = body.initiative();
         if (body.kind() != BodyKind.ADVISORY_COUNCIL || initiative == null || !concerned(initiative)) {
@@ -58,7 +58,7 @@ public class AdviserFirms {
                 .isPresent()));
     }
 
-    /** The firm of the cluster that a new seat is for, which has none yet. */
+    /** Returns the firm for a new seat. Throws if it is not in the cluster or already has a seat. */
     UUID mustTake(Body body, String institution, List<Seat> seats) {
         UUID initiative = initiative(body);
         KnownFirms known = firms.known(initiative);
@@ -69,7 +69,7 @@ public class AdviserFirms {
         return firm;
     }
 
-    /** Somebody may speak for the firm of this seat, and nobody else does. */
+    /** Throws unless the seat's firm is in the cluster and has no other adviser. */
     void mustSpeak(Body body, Seat seat, List<Seat> seats) {
         UUID initiative = initiative(body);
         KnownFirms known = firms.known(initiative);
@@ -107,7 +107,7 @@ public class AdviserFirms {
         return seats.stream().filter(told).map(Seat::id).collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Advisory councils from before they had to be of an initiative seat nobody. */
+    /** Throws for a legacy advisory council without an initiative, whose seats cannot be filled. */
     private static UUID initiative(Body body) {
         UUID initiative = body.initiative();
         if (initiative == null) {

@@ -16,7 +16,7 @@ import org.hito.platform.ReadOnce;
 import org.hito.platform.past.Past;
 import org.springframework.stereotype.Component;
 
-/** Bodies and who sits in them today, for other modules and for pages. */
+/** Loads bodies and their current members, for other modules and for pages. */
 @Component
 public class Bodies implements SeatsOfPerson {
 
@@ -59,7 +59,7 @@ public class Bodies implements SeatsOfPerson {
                 "council_body", "id", id, () -> ReadOnce.read(new BodyOf(id), () -> table.get(id, calendar.today())));
     }
 
-    /** What they are called, by id; unknown ones are left out. */
+    /** The bodies' names by id. Unknown ids are omitted. */
     public Map<UUID, String> names(Collection<UUID> ids) {
         return table.names(ids);
     }
@@ -74,7 +74,7 @@ public class Bodies implements SeatsOfPerson {
         return List.of(body.id(), body.ruleVersion(), seats(body.id()));
     }
 
-    /** Who chairs opens sessions and signs minutes, and nobody decides alone. */
+    /** Whether the body has a chair, who opens sessions and signs minutes, and at least one other member. */
     public boolean canDecide(UUID body) {
         List<Seat> held = seats(body).stream().filter(it -> it.holder() != null).toList();
         return held.size() > 1 && held.stream().anyMatch(it -> it.position() == Position.CHAIR);
@@ -85,7 +85,7 @@ public class Bodies implements SeatsOfPerson {
         return table.seats(seatsOrBodies, calendar.today());
     }
 
-    /** Seats elected to the chair that do not chair yet, by their first day. */
+    /** The seats elected as chair whose term has not begun, with its first day. */
     public Map<UUID, LocalDate> chairsToCome(UUID body) {
         return table.chairsAfter(body, calendar.today());
     }

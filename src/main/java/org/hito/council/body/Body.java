@@ -10,9 +10,9 @@ import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A council or committee with the rule that holds today, which its next rounds will freeze.
+ * A council or committee with its current voting rule, which its next rounds will freeze.
  *
- * @param initiative the one that it belongs to, or null for a body of the community
+ * @param initiative the initiative that it belongs to, or null for a body of the community
  * @param formerNames oldest first
  * @param retiredOn null while the body is active
  */

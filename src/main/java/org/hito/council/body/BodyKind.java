@@ -5,20 +5,26 @@ import org.hito.council.rule.CouncilRule;
 import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
 
-/** What a body is for: a promoter council decides, an advisory council gives opinions in person (Q28), a committee prepares. */
+/**
+ * The purpose of a body: a promoter council decides, an advisory council gives personal opinions (Q28), and a committee
+ * prepares matters.
+ */
 public enum BodyKind {
     PROMOTER_COUNCIL,
     ADVISORY_COUNCIL,
     COMMITTEE;
 
-    /** Advisers are never stood in for (Q31). */
+    /** Advisers cannot have substitutes (Q31). */
     void mustAccept(CouncilRule rule) {
         if (this == ADVISORY_COUNCIL && rule.substitutes()) {
             throw BadInput.byRule("problem.advisers-in-person");
         }
     }
 
-    /** An advisory council is of one initiative, whose cluster its advisers are of (Q28, Q31); others may be of the community. */
+    /**
+     * An advisory council must belong to the initiative from whose cluster its advisers come (Q28, Q31). Other bodies may
+     * belong to the community.
+     */
     void mustBelong(@Nullable UUID initiative) {
         if (this == ADVISORY_COUNCIL && initiative == null) {
             throw new BadInput("problem.advisers-of-no-initiative");

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of bodies, their seats and tenures. */
+/** SQL access to bodies, their seats and tenures. */
 @Component
 public class BodyTable {
 
@@ -105,7 +105,7 @@ public class BodyTable {
                 .list();
     }
 
-    /** These seats, and all of these bodies. */
+    /** These seats, and all seats of these bodies. */
     List<Seat> seats(Collection<UUID> seatsOrBodies, LocalDate day) {
         return jdbc.sql(SEATS + " WHERE s.id = ANY (:ids) OR s.body = ANY (:ids) ORDER BY s.ordinal")
                 .param("day", day)
@@ -123,7 +123,10 @@ public class BodyTable {
         }
     }
 
-    /** Seats that each of them holds, or stands in for where the rule of the body allows it, by the indexes of both. */
+    /**
+     * The seats that each person holds, or is a substitute for if the body's rule allows that. Uses the indexes on holders
+     * and substitutes.
+     */
     Map<UUID, List<HeldSeat>> heldBy(Collection<UUID> people, LocalDate day) {
         return jdbc
                 .sql(
@@ -216,7 +219,7 @@ public class BodyTable {
                 .single();
     }
 
-    /** The seat chairs the body from that day on; a later election for the same day holds. */
+    /** Makes the seat the body's chair from that day on. A later election for the same day replaces an earlier one. */
     void chair(UUID body, UUID seat, LocalDate since, UUID round) {
         jdbc.sql(
                         """
@@ -248,7 +251,7 @@ public class BodyTable {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** Did somebody hold the seat, in a tenure that is over, on that day or later? */
+    /** Whether the seat has an ended tenure that lasted until that day or later. */
     boolean endedAfter(UUID seat, LocalDate day) {
         return jdbc.sql("SELECT count(*) > 0 FROM council_tenure WHERE seat = ? AND until >= ?")
                 .params(seat, day)
@@ -269,10 +272,10 @@ public class BodyTable {
                 .update();
     }
 
-    /** Somebody held the seat, or stood in for its holder, from that day on. */
+    /** A person's term as the seat's holder or substitute, with its first day. */
     record Tenure(UUID holder, LocalDate since) {}
 
-    /** Ends whatever goes beyond that day; a tenure that would end before it began is taken back altogether. */
+    /** Ends all tenures on that day. A tenure that would end before it began is deleted. */
     List<Tenure> end(UUID seat, LocalDate lastDay) {
         List<Tenure> ended = new ArrayList<>(ended(
                 jdbc.sql("DELETE FROM council_tenure WHERE seat = :seat AND since > :last RETURNING holder, since"),
@@ -310,7 +313,7 @@ public class BodyTable {
                 .update();
     }
 
-    /** Ends whoever stands in after that day; one who would end before having begun is taken back altogether. */
+    /** Ends all substitutions on that day. One that would end before it began is deleted. */
     List<Tenure> endSubstitute(UUID seat, LocalDate lastDay) {
         List<Tenure> ended = new ArrayList<>(ended(
                 jdbc.sql(

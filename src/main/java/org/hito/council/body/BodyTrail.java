@@ -12,7 +12,7 @@ import org.hito.council.rule.RuleFields;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What the trail keeps of a body: its seats, who held them, and its rule. */
+/** Writes the audit entries of a body: its seats, their holders and its voting rule. */
 @Component
 class BodyTrail {
 
@@ -96,7 +96,7 @@ class BodyTrail {
                 .with("post", post == null ? null : post.name()));
     }
 
-    /** A tenure that ends before it began is taken back altogether. */
+    /** A tenure that ends before it began is cancelled entirely. */
     void taken(Seat seat, BodyTable.Tenure tenure, LocalDate until) {
         trail.record(seat(seat, "council.seat-taken")
                 .with("holder", tenure.holder().toString())
@@ -128,7 +128,7 @@ class BodyTrail {
                 .with("standInUntil", text(substitute.until())));
     }
 
-    /** Who would end before having begun is taken back altogether. */
+    /** A substitution that ends before it began is cancelled entirely. */
     void substituteTaken(Seat seat, BodyTable.Tenure substitute, LocalDate until) {
         boolean never = substitute.since().isAfter(until);
         trail.record(seat(seat, "council.substitute-taken")

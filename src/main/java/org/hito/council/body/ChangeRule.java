@@ -63,7 +63,7 @@ public class ChangeRule implements InputCommand<Body, ChangeRule.NewRule, RuleVe
         this.notices = notices;
     }
 
-    /** @param from first day on which rounds open by it, today if left out */
+    /** @param from the first day on which new rounds use the rule; today if omitted */
     public record NewRule(
             @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable CouncilRule settings, @Nullable LocalDate from) {}
 

@@ -1,6 +1,6 @@
 package org.hito.council.body;
 
-/** What an adviser is in the firm; others do not speak for it (Q31). */
+/** An adviser's position in their firm. Only these positions may represent it (Q31). */
 public enum FirmPost {
     PRESIDENT,
     MANAGER,

@@ -6,7 +6,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 
-/** The council that decides about milestones: it is made, and then people sit in it. */
+/** The onboarding steps for the council that decides on milestones: create it, then fill its seats. */
 @Configuration(proxyBeanMethods = false)
 class FirstCouncil {
 

@@ -68,8 +68,8 @@ public class GiveSeat
     }
 
     /**
-     * @param since first day of the tenure, today if left out
-     * @param post what the holder is in the firm, needed in an advisory council
+     * @param since the first day of the tenure; today if omitted
+     * @param post the holder's position in their firm, required in an advisory council
      */
     public record Holder(
             @Schema(requiredMode = RequiredMode.REQUIRED) @Nullable String person,

@@ -18,8 +18,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
 /**
- * Who stands behind the roles of a model today: {@code director@<initiative>}, {@code chair@<body>}, {@code seat@<seat>},
- * {@code group@<working group>}, {@code owner@<person>}.
+ * Resolves the roles in a process model to the people who currently hold them: {@code director@<initiative>},
+ * {@code chair@<body>}, {@code seat@<seat>}, {@code group@<working group>}, {@code owner@<person>}.
  */
 @Component
 public class HoldersOfRoles implements AudienceMembers {
@@ -49,7 +49,7 @@ public class HoldersOfRoles implements AudienceMembers {
         return byKey(keys).values().stream().flatMap(Set::stream).collect(toSet());
     }
 
-    /** By key; teams and bodies are asked once for all, since lists of tasks name many of them. */
+    /** Resolves many keys at once, querying teams and bodies only once, because task lists name many of them. */
     public Map<String, Set<UUID>> byKey(Collection<String> keys) {
         Map<String, Key> parsed = keys.stream().distinct().collect(toMap(Function.identity(), Key::parse));
         Set<UUID> places = parsed.values().stream()

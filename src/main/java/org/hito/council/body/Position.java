@@ -1,6 +1,6 @@
 package org.hito.council.body;
 
-/** Place of a seat in its body. */
+/** A seat's position in its body: chair or member. */
 public enum Position {
     CHAIR,
     MEMBER

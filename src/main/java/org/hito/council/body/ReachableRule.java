@@ -10,9 +10,9 @@ import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A head count that a body can never reach makes every decision of it impossible. A rule that asks for more heads than there are
- * seats is refused, except while a body has none yet. Seats that become vacant later are nobody's to refuse, so the body says what
- * its rule asks for in vain. Shares fit every body.
+ * Checks that a body has enough seats for the head counts in its voting rule, without which it could never decide. A rule
+ * that needs more members than there are seats is rejected, unless the body has no seats yet. Later vacancies cannot be
+ * rejected, so the body shows a warning instead. Proportional thresholds are always reachable.
  */
 public final class ReachableRule {
 
@@ -28,7 +28,7 @@ public final class ReachableRule {
         }
     }
 
-    /** What the rule asks of the seats that are held today and they cannot give; nothing of advisers, who never vote. */
+    /** The rule's requirements that the currently held seats cannot meet. Empty for an advisory council, which never votes. */
     public static List<Reason> beyond(Body body, List<Seat> seats) {
         int held = (int) seats.stream().filter(seat -> seat.holder() != null).count();
         return mayBeBeyond(body)
@@ -38,7 +38,7 @@ public final class ReachableRule {
                 : List.of();
     }
 
-    /** Whether it depends on the number of seats. */
+    /** Whether the rule depends on the number of seats. */
     static boolean mayBeBeyond(Body body) {
         return body.kind() != BodyKind.ADVISORY_COUNCIL
                 && asked(body.rule(), 0).findAny().isPresent();

@@ -7,10 +7,10 @@ import org.hito.council.rule.CouncilRule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A rule of a body with the day from which it holds. It is never changed; the highest version whose day has come is the
- * one in force.
+ * An immutable version of a body's voting rule, with its effective date. The highest version whose date has been reached is
+ * in force.
  *
- * @param madeBy null for the rule that a body had before versions were kept
+ * @param madeBy null for the rule that a body had before rules were versioned
  */
 public record RuleVersion(
         UUID body, int version, LocalDate from, CouncilRule rule, @Nullable UUID madeBy, Instant madeAt) {}

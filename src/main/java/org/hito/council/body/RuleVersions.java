@@ -8,7 +8,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Rules that bodies had, have and will have. */
+/** Stores the past, current and future voting rules of bodies. */
 @Component
 public class RuleVersions {
 

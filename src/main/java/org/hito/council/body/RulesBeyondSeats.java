@@ -9,7 +9,7 @@ import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
-/** Bodies whose seats no longer reach their rule wait for whoever chairs them and for the administrator. */
+/** Alerts the chair and administrators to a body that has too few members for its voting rule. */
 @Component
 class RulesBeyondSeats implements AwaitedActs {
 

@@ -7,12 +7,12 @@ import org.hito.initiative.KnownFirms;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A seat of a body as it is held on some day.
+ * A seat of a body, as held on a given day.
  *
  * @param holder null while the seat is vacant
- * @param until last day of the tenure, or null for an open one
- * @param post what the holder is in the firm, in an advisory council
- * @param firm of an advisory council: the id of its firm when the seat was made
+ * @param until the last day of the tenure, or null if it is open-ended
+ * @param post the holder's position in their firm, in an advisory council
+ * @param firm in an advisory council, the id of the seat's firm when the seat was created
  */
 public record Seat(
         UUID id,
@@ -28,7 +28,7 @@ public record Seat(
         @Nullable FirmPost post,
         @Nullable UUID firm) {
 
-    /** Who may stand in for the holder, where the rule of the body allows it. */
+    /** The holder's substitute, if the body's rule allows one. */
     public record Substitute(UUID person, LocalDate since, @Nullable LocalDate until) {}
 
     static Seat vacant(
@@ -37,7 +37,7 @@ public record Seat(
                 UUID.randomUUID(), body, ordinal, position, institution, sector, null, null, null, null, null, firm);
     }
 
-    /** The firm that this seat was made for, whatever it is called today. */
+    /** The firm that this seat was created for, regardless of its current name. */
     public Optional<UUID> firmAmong(KnownFirms known) {
         return known.find(firm, institution);
     }

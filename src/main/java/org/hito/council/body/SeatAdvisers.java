@@ -16,13 +16,14 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Seats the advisers of an initiative as its approved design names them (Q31), in the council that it has or in a new one. All
- * that holds for an adviser holds here: a firm of the cluster, one seat for each, in person. Who may is asked by the caller.
+ * Seats the advisers named in an initiative's approved design (Q31), in its existing advisory council or a new one. The
+ * usual rules for advisers apply: a firm of the cluster, one seat per firm, and no substitutes. The caller checks the
+ * permission.
  */
 @Component
 public class SeatAdvisers {
 
-    /** @param person null where nobody is known yet: the seat of the firm stays vacant */
+    /** @param person null if not known yet; the firm's seat then stays vacant */
     public record Adviser(String firm, @Nullable UUID person, FirmPost post) {}
 
     private final AddBody addBody;
@@ -53,7 +54,7 @@ public class SeatAdvisers {
         this.calendar = calendar;
     }
 
-    /** @param name of the council, where the initiative has none yet */
+    /** @param name the council's name, if the initiative has none yet */
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(UUID id, String name, List<Adviser> advisers) {
         Initiative initiative = initiatives.get(id);

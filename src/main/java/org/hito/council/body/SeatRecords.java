@@ -156,7 +156,7 @@ class SeatRecords implements RecordDeclaration {
                                 ofBody(
                                         "SELECT t.seat, t.since, t.post, s.body FROM council_tenure t JOIN council_seat s ON s.id = t.seat"))
                         .since("post"),
-                // of each version, as it was made
+                // the effective date of each version, as it was created
                 new Comparison(
                                 RULE,
                                 Set.of("council.body-added", "council.rule-changed"),
@@ -165,7 +165,7 @@ class SeatRecords implements RecordDeclaration {
                                 Match.COPY,
                                 ofBody("SELECT body, version, holds_from AS \"from\" FROM council_rule"))
                         .since("from"),
-                // one that ended before it began is taken back altogether
+                // a tenure that ended before it began is cancelled entirely
                 new Comparison(
                                 SEAT,
                                 Set.of(GIVEN, TAKEN),
@@ -201,7 +201,7 @@ class SeatRecords implements RecordDeclaration {
                                         FROM council_substitute u JOIN council_seat s ON s.id = u.seat
                                         """))
                         .since("standIn", "standInUntil"),
-                // the last day of each: without it somebody who left would sit there again
+                // the last day of each tenure: deleting it would seat a former member again
                 new Comparison(
                                 SEAT,
                                 Set.of(GIVEN, TAKEN),
@@ -264,9 +264,9 @@ class SeatRecords implements RecordDeclaration {
     }
 
     /**
-     * A seat given and taken on one day leaves entries and no tenure.
+     * A seat assigned and vacated on the same day leaves audit entries but no tenure.
      *
-     * @param end which of its days: the first or the last
+     * @param end which day to compare: the first or the last
      */
     private Comparison tenures(String event, String end) {
         return new Comparison(

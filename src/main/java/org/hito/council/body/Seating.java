@@ -81,7 +81,7 @@ class Seating implements SubjectLoader<SeatContext> {
         return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
     }
 
-    /** Administrators, auditors and firm accounts sit in no body, and nobody from a day that has not come. */
+    /** Administrators, auditors and firm accounts cannot hold a seat, and a tenure cannot begin in the future. */
     void mustBeEligible(UUID id, LocalDate since, LocalDate today) {
         PersonView person = people.find(id).orElseThrow(() -> new BadInput("problem.person-unknown"));
         if (person.erased()) {
@@ -98,7 +98,7 @@ class Seating implements SubjectLoader<SeatContext> {
         }
     }
 
-    /** @param alreadyHere does the person have the other place of this very seat? */
+    /** @param alreadyHere whether the person is already this seat's holder or substitute in the other capacity */
     void mustHaveNoSeat(UUID person, SeatContext locked, boolean alreadyHere) {
         boolean elsewhere = table.seats(locked.body().id(), locked.today()).stream()
                 .filter(other -> !other.id().equals(locked.seat().id()))

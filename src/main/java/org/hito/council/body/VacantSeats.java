@@ -8,7 +8,10 @@ import org.hito.identity.SeatsToFill;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Seats that can be given with an invitation; an advisory council asks first what its members are in their firms. */
+/**
+ * The vacant seats that can be assigned with an invitation. Advisory councils are excluded, because they need each member's
+ * position in their firm.
+ */
 @Component
 class VacantSeats implements SeatsToFill {
 

@@ -8,7 +8,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.context.ApplicationEventPublisher;
 
-/** Ends the tenure of a seat's holder, so that the seat is vacant from today. Ballots that the holder has cast stand. */
+/** Ends the tenure of a seat's holder, so that the seat is vacant from today. Ballots that the holder has cast remain valid. */
 @CommandRoute(
         name = "vacate-seat",
         summary = "End the tenure of a seat's holder",

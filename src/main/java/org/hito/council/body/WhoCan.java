@@ -17,7 +17,7 @@ import org.hito.workflow.task.TaskRow;
 import org.hito.workflow.task.WhatFollows;
 import org.springframework.stereotype.Component;
 
-/** For whom open tasks wait: whoever took one, or all who can take it. */
+/** Finds the people responsible for open tasks: the assignee, or all candidates if a task is unclaimed. */
 @Component
 public class WhoCan implements WhatFollows.Doers {
 
@@ -58,7 +58,7 @@ public class WhoCan implements WhatFollows.Doers {
                         .collect(joining(", "))));
     }
 
-    /** By the id of the task. */
+    /** Returns the ids of the people responsible, by task id. */
     public Map<String, Set<UUID>> of(Collection<TaskRow> open) {
         Map<String, List<String>> audiences = tasks.audiences(open.stream()
                 .filter(it -> it.assignee() == null)

@@ -1,4 +1,4 @@
-/** Bodies, who sits in them since when, and which rule holds: seats are dated and never deleted. */
+/** Bodies, their members and their voting rules. Seats are dated and never deleted. */
 @NamedInterface("body")
 @ApiTag(ApiSubject.COUNCILS)
 @NullMarked

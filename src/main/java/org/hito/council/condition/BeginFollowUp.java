@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Follows up every condition from the transaction of the resolution that set it. */
+/** Starts the follow-up of each condition, in the transaction of the decision that set it. */
 @Component
 public class BeginFollowUp {
 

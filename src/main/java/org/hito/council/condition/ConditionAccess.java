@@ -16,7 +16,10 @@ import org.hito.platform.CurrentActor;
 import org.hito.platform.NotAllowed;
 import org.springframework.stereotype.Component;
 
-/** Conditions are seen by whoever sees the round that set them, and changed by whoever chairs its body today. */
+/**
+ * The access rules for conditions. Users who can see the round that set a condition can see it; the current chair of its
+ * body can change it.
+ */
 @Component
 public class ConditionAccess {
 
@@ -36,14 +39,14 @@ public class ConditionAccess {
         rounds.visible(condition.round());
     }
 
-    /** Whoever has a conflict of interest in the item has none of its conditions in hand either. */
+    /** A user with a conflict of interest in a matter may not act on its conditions either. */
     void mustNotBeRecused(FollowedCondition condition) {
         if (!rounds.recusedFrom(List.of(condition.item())).isEmpty()) {
             throw new NotAllowed("problem.recused");
         }
     }
 
-    /** What the acting person is to these conditions now. */
+    /** The current user's relation to these conditions. */
     public Standing standing(Collection<FollowedCondition> conditions) {
         UUID person = currentActor.person();
         Set<UUID> chaired = rounds.presided();

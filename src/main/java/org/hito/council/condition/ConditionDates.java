@@ -7,7 +7,10 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
 import org.springframework.stereotype.Component;
 
-/** When a condition is reminded of and when it is over. The numbers are ours; the source gives none. */
+/**
+ * Calculates when a condition's reminder is sent and when it lapses. The numbers are Hito's own choice; the method gives
+ * none.
+ */
 @Component
 public class ConditionDates {
 
@@ -24,17 +27,20 @@ public class ConditionDates {
         this.clock = clock;
     }
 
-    /** The first moment after the day. */
+    /** The first instant after the due date. */
     public Instant over(LocalDate due) {
         return calendar.startOf(due.plusDays(1));
     }
 
-    /** A condition lapses once. */
+    /** When the condition lapses. It lapses only once. */
     public Instant lapse(FollowedCondition condition) {
         return condition.lapsed() == null ? over(condition.due()) : CommunityCalendar.NEVER;
     }
 
-    /** Five working days before; none where that has passed, because whoever has the task was told when it came. */
+    /**
+     * Five working days before the due date. There is no reminder if that has passed, because the assignee was notified when
+     * the task was created.
+     */
     public Instant reminder(LocalDate due) {
         LocalDate day = due;
         for (int left = REMINDED_BEFORE; left > 0; ) {
@@ -47,14 +53,14 @@ public class ConditionDates {
         return moment.isAfter(clock.instant()) ? moment : CommunityCalendar.NEVER;
     }
 
-    /** Evidence that was shown in time and found wanting late leaves five working days to do better. */
+    /** If evidence was submitted on time but sent back after the due date, the owner gets five more working days. */
     LocalDate afterSentBack(FollowedCondition condition) {
         LocalDate due = condition.due();
         LocalDate earliest = calendar.dayOf(days.endOfWorkingDay(TIME_AFTER_SENT_BACK, clock.instant()));
         return condition.lapsed() == null && due.isBefore(calendar.today()) ? earliest : due;
     }
 
-    /** More time than it has; what lapsed is late already, so that only a day to come is more. */
+    /** Whether the date extends the condition. For a lapsed condition it must also be in the future. */
     boolean moreTime(FollowedCondition condition, LocalDate until) {
         return until.isAfter(condition.due()) && (condition.lapsed() == null || until.isAfter(calendar.today()));
     }

@@ -4,5 +4,5 @@ import java.time.LocalDate;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** The date of an open condition comes near. Published in the transaction of the reminder. */
+/** The event that an open condition is nearly due. Published in the reminder's transaction. */
 public record ConditionDue(UUID condition, UUID owner, @Nullable UUID initiative, String text, LocalDate due) {}

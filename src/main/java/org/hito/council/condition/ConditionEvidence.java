@@ -8,7 +8,7 @@ import org.hito.document.FrozenFiles;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Files that were shown to a body as evidence that a condition is met: its members read them like papers. */
+/** The files submitted to a body as evidence that a condition is met. Its members can read them like a matter's documents. */
 @Component
 public class ConditionEvidence implements FrozenFiles {
 

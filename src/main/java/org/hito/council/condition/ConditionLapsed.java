@@ -6,7 +6,10 @@ import org.hito.council.item.ItemKind;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
-/** A condition was not met by its date, so what was approved with it is open again. Published in the lapsing transaction. */
+/**
+ * The event that a condition was not met by its due date, which reopens what was approved with it. Published in the
+ * transaction in which it lapses.
+ */
 public record ConditionLapsed(
         UUID condition,
         UUID item,

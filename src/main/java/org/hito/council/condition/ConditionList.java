@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Conditions that the acting person sees, the one that is due first before the others. */
+/** Lists the conditions that the current user can see, earliest due date first. */
 @Component
 public class ConditionList implements SubjectLoader<ConditionContext> {
 
@@ -50,9 +50,9 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
     }
 
     /**
-     * What is asked for: nulls leave a side open.
+     * The list's filter; null means no restriction.
      *
-     * @param pending only those about which somebody still has to do something
+     * @param pending only conditions that still need action
      */
     public record Filter(@Nullable UUID initiative, @Nullable UUID body, boolean pending) {}
 
@@ -73,7 +73,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
                 .ascending(SortKey.date("due"));
     }
 
-    /** Those of these initiatives about which somebody has to do something until that day, as far as the acting person sees them. */
+    /** The conditions of these initiatives that need action by that day and that the current user can see. */
     public List<FollowedCondition> pending(Collection<UUID> initiatives, LocalDate until) {
         return scope.bind(jdbc.sql(ConditionTable.CONDITIONS + VISIBLE + " AND i.initiative = ANY (:initiatives) AND "
                         + ConditionTable.ASKED + " AND c.due <= :until ORDER BY c.due, c.id"))
@@ -84,11 +84,11 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
     }
 
     /**
-     * The first ones, in some spans of days, about which somebody has to do something.
+     * The first conditions that need action in each of several periods.
      *
-     * @param firsts days with which the spans begin
-     * @param lasts days with which they end
-     * @param most of one span
+     * @param firsts the first day of each period
+     * @param lasts the last day of each period
+     * @param most the limit per period
      */
     public List<FollowedCondition> pending(List<LocalDate> firsts, List<LocalDate> lasts, int most) {
         return scope.bind(jdbc.sql("SELECT found.* FROM unnest(:firsts::date[], :lasts::date[]) AS span (first, last)"
@@ -101,7 +101,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
                 .list();
     }
 
-    /** Those that these rounds set, the one that is due first before the others; for whoever sees the rounds. */
+    /** The conditions that these rounds set, earliest due date first. For users who can see the rounds. */
     public List<FollowedCondition> ofRounds(Collection<UUID> rounds) {
         return jdbc.sql(ConditionTable.CONDITIONS + " WHERE c.round = ANY (:rounds) ORDER BY c.due, c.id")
                 .param("rounds", rounds.toArray(UUID[]::new))
@@ -109,7 +109,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
                 .list();
     }
 
-    /** The condition, if the acting person sees it. */
+    /** Returns the condition if the current user can see it. */
     public FollowedCondition visible(UUID id) {
         return past.there("council_condition", "id", id, () -> seen(existing(id)));
     }
@@ -144,7 +144,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
         return condition;
     }
 
-    /** What conditions ask for, by their ids, for whoever may know of tasks about them. */
+    /** The conditions' texts by id, for users who may know about their tasks. */
     public Map<UUID, String> texts(Collection<UUID> ids) {
         Map<UUID, String> texts = new HashMap<>();
         jdbc.sql("SELECT id, text FROM council_condition WHERE id = ANY (?)")
@@ -155,7 +155,7 @@ public class ConditionList implements SubjectLoader<ConditionContext> {
         return texts;
     }
 
-    /** Condition of a task, for whoever has the task. */
+    /** Loads the condition of a task. Having the task is sufficient permission. */
     public FollowedCondition ofTask(UUID id) {
         return existing(id);
     }

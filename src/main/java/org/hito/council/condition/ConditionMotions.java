@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What bodies are asked about their conditions. */
+/** Stores the motions that ask a body to waive or extend a condition. */
 @Component
 class ConditionMotions {
 

@@ -35,7 +35,7 @@ class ConditionRecords implements RecordDeclaration {
     private static final List<String> SHOWN = List.of("shown", "documents", "shownAt");
     private static final List<String> NAMED = List.of("round", "text");
 
-    /** Those that are open may have lapsed, which {@link #TIME} tells. */
+    /** The status that each event gives a condition. An open condition may also have lapsed; see {@link #TIME}. */
     private static final Map<String, ConditionStatus> MOVED = Map.of(
             SET,
             ConditionStatus.OPEN,
@@ -58,7 +58,7 @@ class ConditionRecords implements RecordDeclaration {
             "council.condition-overtaken",
             ConditionStatus.DROPPED);
 
-    /** One that lapsed stays so until the body gives it more time, also if it is met late. */
+    /** A lapsed condition stays lapsed until the body extends it, even if it is met late. */
     private static final Map<String, ConditionStatus> TIME = Map.of(
             SET,
             ConditionStatus.OPEN,
@@ -67,14 +67,14 @@ class ConditionRecords implements RecordDeclaration {
             "council.condition-extended-by-body",
             ConditionStatus.OPEN);
 
-    /** Those that end a condition, or have it asked for again. */
+    /** The events that end a condition or reopen it. */
     private static final Set<String> ENDED =
             Stream.concat(MOVED.keySet().stream(), TIME.keySet().stream()).collect(Collectors.toUnmodifiableSet());
 
     private static final Set<String> BY_PERSON =
             Set.of("council.condition-met", "council.condition-met-late", "council.condition-waived");
 
-    /** Those that say who settled it, or that nobody did. */
+    /** The events that record who settled a condition, or that nobody did. */
     private static final Set<String> SETTLED = Stream.concat(
                     BY_PERSON.stream(),
                     Stream.of(
@@ -212,7 +212,7 @@ class ConditionRecords implements RecordDeclaration {
                                 CASE WHEN c.status = 'LAPSED' OR c.status <> 'OPEN' AND c.lapsed_at IS NOT NULL THEN 'LAPSED'
                                   ELSE 'OPEN' END AS status"""),
                         (event, value) -> String.valueOf(TIME.get(event))),
-                // its question is that of the round that set it, which the entry names
+                // the condition belongs to the matter of the round that set it, which the audit entry names
                 new Comparison(
                                 CONDITION,
                                 Set.of(SET),
@@ -290,11 +290,11 @@ class ConditionRecords implements RecordDeclaration {
                                 List.of("extensions"),
                                 Match.COPY,
                                 conditions("c.extensions"),
-                                // earlier versions did not count them
+                                // earlier versions did not count extensions
                                 (event, times) -> times != null ? times : event.equals(SET) ? "0" : UNTOLD)
                         .since("extensions"),
                 settled(ENDED, "c.settled_at", " WHERE c.status <> 'OPEN'"),
-                // one that is open has come to no end, whatever was entered before
+                // an open condition has no settlement time, whatever earlier entries say
                 new Comparison(
                         CONDITION,
                         ENDED,
@@ -303,7 +303,7 @@ class ConditionRecords implements RecordDeclaration {
                         Match.COPY,
                         conditions("c.settled_at AS \"" + ConditionTrail.SETTLED + "\"", " WHERE c.status = 'OPEN'"),
                         (event, end) -> null),
-                // one that lapsed keeps that, also once evidence was shown late
+                // a lapsed condition retains its lapse time, even after late evidence
                 settled(Set.of(LAPSED), "c.lapsed_at", " WHERE c.lapsed_at IS NOT NULL"));
     }
 

@@ -1,6 +1,6 @@
 package org.hito.council.condition;
 
-/** Where a condition stands. */
+/** The status of a condition attached to an approval. */
 public enum ConditionStatus {
     /** Its owner has to meet it. */
     OPEN,
@@ -9,7 +9,7 @@ public enum ConditionStatus {
     MET,
     WAIVED,
     LAPSED,
-    /** Its initiative was closed before, or what it lapsed for was resolved again or ended. */
+    /** The initiative was closed first, or the approval of a lapsed condition was decided again or ended. */
     DROPPED;
 
     public boolean pending() {

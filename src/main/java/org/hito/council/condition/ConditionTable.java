@@ -15,13 +15,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads and writes conditions. One that is to change is locked first. */
+/** Reads and writes conditions. Lock a condition before changing it. */
 @Component
 class ConditionTable {
 
     static final Rows<FollowedCondition> ROW = Rows.of(FollowedCondition.class);
 
-    /** What is said of an end or of evidence that never came is left aside: somebody else than Hito wrote it. */
+    /** Ignores settlement or evidence columns of a condition that has neither: such values were written outside Hito. */
     static final String CONDITIONS =
             """
             SELECT c.id, c.round, c.item, c.text, c.due, c.owner, c.status, c.set_at, c.grounds, c.extensions, c.settled_at,
@@ -35,7 +35,7 @@ class ConditionTable {
             """
                     .formatted(BodyNames.at("c.set_at"));
 
-    /** Those about which somebody still has to do something, see {@link FollowedCondition#asked}. */
+    /** Selects the conditions that still need action; see {@link FollowedCondition#asked}. */
     static final String ASKED = "(c.status IN ('OPEN', 'SHOWN') OR c.status = 'LAPSED' AND i.kind = 'PROJECT')";
 
     private final JdbcClient jdbc;
@@ -46,7 +46,7 @@ class ConditionTable {
         this.json = json;
     }
 
-    /** Owned by whoever directs the initiative or, where there is none, by whoever submitted the item. */
+    /** Inserts a condition. Its owner is the initiative's director or, if there is none, the matter's submitter. */
     void add(UUID id, UUID round, UUID item, org.hito.council.round.Condition condition, Instant now) {
         jdbc.sql(
                         """
@@ -70,7 +70,7 @@ class ConditionTable {
                 .orElseThrow(() -> new NotFound("problem.condition-not-found"));
     }
 
-    /** Those of an initiative that are still asked of somebody, locked in the order of their ids. */
+    /** Locks the conditions of an initiative that still need action, in id order. */
     List<FollowedCondition> lockAsked(UUID initiative) {
         return jdbc.sql(CONDITIONS + " WHERE i.initiative = ? AND " + ASKED + " ORDER BY c.id FOR UPDATE OF c")
                 .param(initiative)
@@ -117,7 +117,7 @@ class ConditionTable {
                 .update();
     }
 
-    /** What had lapsed before it was shown has lapsed again. */
+    /** Records that the evidence was sent back. A condition that had lapsed before becomes lapsed again. */
     void sentBack(UUID id, String grounds, LocalDate due) {
         jdbc.sql(
                         """
@@ -136,7 +136,7 @@ class ConditionTable {
                 .update();
     }
 
-    /** It has time again, as if it had never lapsed. */
+    /** Reopens a lapsed condition as if it had never lapsed. */
     void revived(UUID id) {
         jdbc.sql(
                         """

@@ -10,7 +10,7 @@ import org.hito.workflow.task.InboxTasks;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Moves the token of {@code condition-follow-up} after the condition has changed. */
+/** Advances the {@code condition-follow-up} process and moves its timers after a condition has changed. */
 @Component
 class ConditionToken {
 

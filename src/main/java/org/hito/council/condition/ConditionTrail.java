@@ -10,11 +10,11 @@ import org.hito.audit.TrailEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What the trail keeps of a condition: in the stream of its initiative, or of its body where it is about none. */
+/** Writes the audit entries of a condition, in the stream of its initiative or, if it has none, of its body. */
 @Component
 class ConditionTrail {
 
-    /** When it came to its end, or null where it is asked for again. */
+    /** The field for the time of settlement; its value is null if the condition was reopened. */
     static final String SETTLED = "settledAt";
 
     private final Trail trail;
@@ -98,12 +98,12 @@ class ConditionTrail {
         trail.record(settled(condition, "council.condition-dropped", at));
     }
 
-    /** The time on hold was given back. */
+    /** Records that the due date moved by the time the initiative was on hold. */
     void moved(FollowedCondition condition, LocalDate due) {
         trail.record(dated(condition, "council.condition-moved", due).with("until", due.toString()));
     }
 
-    /** Somebody else has to meet it now. */
+    /** Records that the condition has a new owner. */
     void handedOn(FollowedCondition condition, UUID owner) {
         trail.record(of(condition, "council.condition-handed-on").with("owner", owner.toString()));
     }

@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What the fate of an initiative does to its conditions: they rest, get their time back, or go with it. */
+/** Pauses, postpones or drops the conditions of an initiative when it is put on hold, resumed or closed. */
 @Component
 public class ConditionsOfInitiative {
 
@@ -85,7 +85,7 @@ public class ConditionsOfInitiative {
         }
     }
 
-    /** Begun days count. */
+    /** Rounds up to whole days. */
     private static long days(Duration heldFor) {
         return heldFor.plusDays(1).minusNanos(1).toDays();
     }

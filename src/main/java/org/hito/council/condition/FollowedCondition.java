@@ -10,18 +10,18 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A condition with what became of it. One that lapsed and stopped money is asked of its owner until it is met late, waived or
- * overtaken: the stop ends with it.
+ * A condition with its current status. A lapsed condition that froze a project's money stays outstanding until it is met
+ * late, waived or made obsolete, which also releases the money.
  *
- * @param title of the item that was approved with it
+ * @param title of the matter that was approved with this condition
  * @param bodyName of the body that set it
- * @param owner who has to meet it
- * @param evidence what was shown last, or null
- * @param grounds of whoever sent it back, extended or waived it last, or null
- * @param settled when it came to its end, or null; a lapse is one, until evidence is shown late
- * @param extensions how often the chair gave it more time
- * @param motion item by which the body is asked to waive or extend it now, or null
- * @param lapsed when its day was over without it being met, or null
+ * @param owner the person who has to meet it
+ * @param evidence the latest evidence, or null
+ * @param grounds the reason for the latest return, extension or waiver, or null
+ * @param settled when it ended, or null; a lapse counts as an end until late evidence is submitted
+ * @param extensions how often the chair extended it
+ * @param motion the pending matter that asks the body to waive or extend it, or null
+ * @param lapsed when its due date passed without it being met, or null
  */
 public record FollowedCondition(
         UUID id,
@@ -51,12 +51,12 @@ public record FollowedCondition(
     /** @param by null where time or the end of the initiative settled it */
     public record Settled(@Nullable UUID by, Instant at) {}
 
-    /** Somebody still has to do something about it. */
+    /** Whether the condition still needs action. */
     public boolean asked() {
         return status.pending() || (status == ConditionStatus.LAPSED && stopsMoney());
     }
 
-    /** Its owner may show now how it was met. */
+    /** Whether its owner may submit evidence now. */
     boolean toBeMet() {
         return asked() && status != ConditionStatus.SHOWN;
     }

@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Conditions that whoever directs an initiative has to meet go with its direction. */
+/** Reassigns open conditions to the successor when an initiative's director or team changes. */
 @Component
 public class HandOnConditions {
 
@@ -24,7 +24,7 @@ public class HandOnConditions {
         this.successors = successors;
     }
 
-    /** The open conditions of somebody who leaves the team go to their successor. */
+    /** The open conditions of a person who leaves the team go to their successor. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(TeamChanged change) {

@@ -11,11 +11,11 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What time does to a condition: its owner is reminded, and it lapses when its day is over and nothing was shown. */
+/** Reminds the owner of a condition, and lapses the condition when its due date passes without evidence. */
 @Component
 public class LapseCondition {
 
-    /** Notices that end when the condition is settled or has more time: see {@link Lateness}. */
+    /** Notifications that are withdrawn when the condition is settled or extended; see {@link Lateness}. */
     static final String NEAR = "council.condition-due";
 
     static final String LAPSED = "council.condition-lapsed";
@@ -39,7 +39,7 @@ public class LapseCondition {
         this.clock = clock;
     }
 
-    /** Whether it stopped money, so that it may still be met. */
+    /** Lapses the condition. Returns whether that froze a project's money, in which case it may still be met late. */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean execute(UUID id) {
         FollowedCondition condition = table.lock(id);

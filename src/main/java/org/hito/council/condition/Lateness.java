@@ -6,7 +6,10 @@ import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
-/** Ends what a lapse and the reminder before it have begun, when its condition is met late, waived or given more time after all. */
+/**
+ * Withdraws the reminder and lapse notifications and ends the effects of a lapse when a condition is met late, waived or
+ * extended.
+ */
 @Component
 class Lateness {
 
@@ -18,7 +21,7 @@ class Lateness {
         this.events = events;
     }
 
-    /** @param condition as it stood before */
+    /** @param condition its state before the change */
     void over(FollowedCondition condition) {
         for (String told : List.of(LapseCondition.NEAR, LapseCondition.LAPSED)) {
             notices.withdraw(

@@ -9,7 +9,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Does to a condition what its body resolved, unless it has come to its end meanwhile; anything but an approval changes nothing. */
+/**
+ * Waives or extends a condition when its body approves the motion to do so. Does nothing for any other outcome, or if the
+ * condition has ended in the meantime.
+ */
 @Component
 public class MotionDecided {
 

@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Conditions are asked of nobody any more, because what they were set for was resolved again or has ended. */
+/** Drops conditions that are obsolete because their subject was decided again or has ended. */
 @Component
 public class OvertakeConditions {
 
@@ -24,13 +24,13 @@ public class OvertakeConditions {
         this.clock = clock;
     }
 
-    /** Those that lapsed: the body has resolved again. */
+    /** Drops the lapsed conditions of these matters, because the body has decided again. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void lapsedOf(Collection<UUID> items) {
         table.lockAskedOf(items).stream().filter(it -> it.lapsed() != null).forEach(this::overtake);
     }
 
-    /** All of them: what they were set for has ended. */
+    /** Drops all outstanding conditions of these matters, because their subject has ended. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void allOf(Collection<UUID> items) {
         table.lockAskedOf(items).forEach(this::overtake);

@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The owner says how a condition was met, if need be late. */
+/** The owner of a condition submits evidence that it was met, possibly after the due date. */
 @Component
 public class ShowEvidence {
 
@@ -25,7 +25,7 @@ public class ShowEvidence {
         this.clock = clock;
     }
 
-    /** @param documents ids of files that show it */
+    /** @param documents ids of the evidence files */
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(UUID id, String text, List<String> documents) {
         FollowedCondition condition = table.lock(id);

@@ -10,12 +10,12 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
 /**
- * What the acting person is to some conditions, read once for all of them.
+ * The current user's permissions on a set of conditions, loaded once for all of them.
  *
- * @param chaired bodies that the person chairs today
- * @param recused items from which the person is recused
- * @param deciders who changes conditions, by body
- * @param initiatives where the initiatives of the conditions stand
+ * @param chaired bodies that the user chairs today
+ * @param recused matters from which the user is recused
+ * @param deciders who may waive or extend conditions, by body
+ * @param initiatives the status of each condition's initiative
  */
 public record Standing(
         UUID person,
@@ -32,12 +32,12 @@ public record Standing(
         return condition.owner().equals(person);
     }
 
-    /** The rule of the body leaves conditions to a vote. */
+    /** Whether the body's rule requires a vote to change a condition. */
     boolean bodyDecides(FollowedCondition condition) {
         return deciders.get(condition.body()) == WaivedBy.BODY;
     }
 
-    /** The chair may change a condition, unless they are recused from its item or have to meet it themselves. */
+    /** The chair may change a condition, unless they are recused from its matter or own the condition. */
     Permission asChair(FollowedCondition condition) {
         return Permission.granted()
                 .unless(!chairs(condition), () -> new NotAllowed("problem.not-the-chair"))

@@ -12,7 +12,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Another person than the one who showed it looks at the evidence: it is enough, or it goes back with reasons. */
+/**
+ * Verifies the evidence for a condition: accepts it, or sends it back with a reason. The verifier must not be the person who
+ * submitted it.
+ */
 @Component
 public class VerifyCondition {
 
@@ -41,7 +44,7 @@ public class VerifyCondition {
         this.clock = clock;
     }
 
-    /** The condition with what was shown, for whoever may look at it. */
+    /** Returns the condition with its evidence; fails if the current user is recused. */
     public FollowedCondition toVerify(UUID id) {
         FollowedCondition condition = table.find(id).orElseThrow(() -> new NotFound("problem.condition-not-found"));
         access.mustNotBeRecused(condition);

@@ -1,9 +1,9 @@
 /**
- * Conditions under which a body approved something, until they are met, waived or lapse. The owner shows evidence and
- * another person verifies it: the chair of the body, or the secretary of the initiative. The resolution of the body set the
- * condition, so the body waives it or gives more time by a vote; the chair gives more time once, and does the rest alone only
- * where the rule of the body says so. A condition that lapses undoes the approval, see {@code ConditionLapsed}; where it stopped
- * money it is met late or waived all the same, and the money moves again, see {@code LapseMadeGood}. This package owns the model
+ * Tracks the conditions attached to an approval until they are met, waived or lapse. The owner submits evidence, and another
+ * person verifies it: the body's chair or the initiative's secretary. Because the body set the condition, it waives or
+ * extends it by a vote. The chair may extend it once, and may do more alone only if the body's rule allows it. A lapsed
+ * condition undoes the approval (see {@code ConditionLapsed}). If the lapse froze money, the condition can still be met late
+ * or waived, which releases the money (see {@code LapseMadeGood}). This package owns the process model
  * {@code condition-follow-up}.
  */
 @NamedInterface("condition")

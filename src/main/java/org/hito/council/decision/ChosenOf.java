@@ -9,7 +9,10 @@ import org.hito.council.round.Round;
 import org.hito.council.round.RoundList;
 import org.springframework.stereotype.Component;
 
-/** What elections and choices among alternatives came to: names say it, where other decisions say that something was approved. */
+/**
+ * Looks up the winning candidates or options of elections and choices, which are shown in place of an outcome such as
+ * "approved".
+ */
 @Component
 public class ChosenOf {
 
@@ -19,7 +22,7 @@ public class ChosenOf {
         this.rounds = rounds;
     }
 
-    /** Names of what was chosen, by decision; those that were decided by yes or no are not among them. */
+    /** Returns the names of the winners by decision. Yes-or-no decisions are left out. */
     public Map<UUID, List<String>> all(Collection<Decision> decisions) {
         List<UUID> choices =
                 decisions.stream().filter(Decision::choosing).map(Decision::id).toList();

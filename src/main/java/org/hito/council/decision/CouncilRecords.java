@@ -39,11 +39,11 @@ import org.hito.council.round.RoundStatus;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares what bodies are asked and decide: items, voting rounds, ballots and resolutions. */
+/** Declares the record types of matters, rounds, ballots and decisions, and how they are compared with the audit log. */
 @Component
 class CouncilRecords implements RecordDeclaration {
 
-    /** How a ballot was given, by what its entry is. */
+    /** How a ballot was cast, by audit event. */
     private static final Map<String, Way> WAYS = Map.ofEntries(
             Map.entry("council.ballot-cast", Way.OWN),
             Map.entry("council.ballot-changed", Way.OWN),
@@ -59,7 +59,7 @@ class CouncilRecords implements RecordDeclaration {
     private static final String OPENED = "council.round-opened";
     private static final Set<String> CLOSED = Set.of("council.round-closed");
 
-    /** How a round stands after an entry. */
+    /** The status of a round after each audit event. */
     private static final Map<String, RoundStatus> ENDED = Map.of(
             OPENED,
             RoundStatus.OPEN,
@@ -110,7 +110,10 @@ class CouncilRecords implements RecordDeclaration {
     private static final String DEADLINE = "deadline";
     private static final String UNTIL = "until";
 
-    /** The session that the vote was put off to is held at another moment since, which its grounds name. */
+    /**
+     * True if the session to which the vote was adjourned has been rescheduled since; the round's reason names the session's
+     * time.
+     */
     private static final String MOVED =
             """
             EXISTS (SELECT 1 FROM audit_entry e JOIN audit_value v USING (stream, seq) WHERE e.stream = 'body:' || i.body
@@ -124,8 +127,9 @@ class CouncilRecords implements RecordDeclaration {
             """;
 
     /**
-     * A ballot that a written vote kept when it went on has the moments of the first round with it, whose entry tells of it. All of them
-     * are found together: asked of one ballot after the other, each reads all that rounds said before wherever an earlier day is compared.
+     * A ballot carried over when a written vote resumed has the timestamps of the round in which it was first cast, and that
+     * round's audit entry records it. One join finds them all: for a past date, a lookup per ballot would read the whole
+     * history of rounds each time.
      */
     private static final String TAKEN_OVER =
             """
@@ -286,7 +290,7 @@ class CouncilRecords implements RecordDeclaration {
                         List.of("withdrawn"),
                         LAST,
                         ofRound("SELECT b.round, " + BALLOTS + " WHERE b.vote IS NOT NULL", CouncilRecords::withdrawn)),
-                // of a secret vote the tables know who cast a ballot
+                // for a secret vote, the tables store who cast a ballot
                 new Comparison(
                                 BALLOT,
                                 Set.of(CouncilTrail.SECRET),
@@ -295,7 +299,7 @@ class CouncilRecords implements RecordDeclaration {
                                 LAST,
                                 ofRound("SELECT b.round, b.person, " + BALLOTS + " WHERE b.vote IS NULL"))
                         .since("castAt"),
-                // and what was voted, by nobody, so that its count can be done again
+                // and, anonymously, the votes, so that they can be recounted
                 new Comparison(
                         "secret-votes",
                         CLOSED,
@@ -364,7 +368,7 @@ class CouncilRecords implements RecordDeclaration {
                                                 + OF_ROUND),
                                 (event, end) -> end != null ? end : event.equals(OPENED) ? NOTHING : UNTOLD)
                         .since("closedAt", "endedBy"),
-                // one that was put off to a session names the moment of it, which may change
+                // the reason of a round adjourned to a session names the session's time, which may change
                 new Comparison(
                         RESOLUTION,
                         ENDED.keySet(),
@@ -414,7 +418,7 @@ class CouncilRecords implements RecordDeclaration {
                         ofRound(
                                 "SELECT r.id AS round, r.withdrawn_options AS \"withdrawnOptions:json\", i.initiative, i.body"
                                         + OF_ROUND)),
-                // each round asks what the item says
+                // the text of each round must equal the text of its matter
                 new Comparison(
                         "question",
                         Set.of(OPENED),
@@ -494,7 +498,7 @@ class CouncilRecords implements RecordDeclaration {
                                 List.of(ROUND),
                                 List.of(UNTIL),
                                 COPY,
-                                // one that waits for a session instead has no day any more
+                                // a round that now waits for a session no longer has a date
                                 ofRound(
                                         "SELECT r.id AS round, r.adjourned_until AS until, i.initiative, i.body"
                                                 + OF_ROUND
@@ -517,7 +521,10 @@ class CouncilRecords implements RecordDeclaration {
         item.put(PAPERS, OwnPapers.kept(item.get(PAPERS)));
     }
 
-    /** Each round on an item shows it, whose first entry tells the title again, and the body one that waits for its first. */
+    /**
+     * Compares matters. A matter is shown by each of its rounds, whose first entry repeats the title, or by its body while
+     * it has no round yet.
+     */
     private static Comparison items(List<String> fields, Rows asked) {
         return new Comparison(
                         "question",
@@ -540,7 +547,7 @@ class CouncilRecords implements RecordDeclaration {
                 + " AND kept.first IS NULL");
     }
 
-    /** Those that a round took over from the one before it. */
+    /** The ballots that a round carried over from the previous round. */
     private Rows kept(String which) {
         return rows.of(
                 "/rounds/{id}",
@@ -557,7 +564,10 @@ class CouncilRecords implements RecordDeclaration {
         return rows.of("/rounds/{id}", ROUND, query, derive);
     }
 
-    /** Who takes a point as approved ends its vote with the time to object; once somebody does, it has days again. */
+    /**
+     * Reads the deadline of a vote in a session. Asking for consent shortens it to the objection period; an objection
+     * restores a deadline of days.
+     */
     private static final class InSession implements Reading {
 
         @Override
@@ -577,7 +587,7 @@ class CouncilRecords implements RecordDeclaration {
         ballot.put("withdrawn", ballot.get("withdrawn_at") == null ? null : said);
     }
 
-    /** The rest of it, which says how the count was read. */
+    /** Reduces the tally to the fields other than the counts, which say how the count was interpreted. */
     private static void besideCounts(Map<String, @Nullable Object> round) {
         if (round.get(COUNTED) instanceof Map<?, ?> tally) {
             Map<Object, @Nullable Object> rest = new LinkedHashMap<>(tally);
@@ -587,7 +597,7 @@ class CouncilRecords implements RecordDeclaration {
         }
     }
 
-    /** Of all that the table keeps of a tally, what was counted. */
+    /** Reduces the stored tally to its counts. */
     private static void counted(Map<String, @Nullable Object> round) {
         if (round.get("tally") instanceof Map<?, ?> tally) {
             Map<String, @Nullable Object> counts = new LinkedHashMap<>();

@@ -14,17 +14,17 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a body resolved. Its id is that of the round that decided.
+ * A decision of a body. It has the id of the round that made it.
  *
  * @param submission how often the matter came before the body, this time included
- * @param number of the round within the item
+ * @param number of the round within the matter
  * @param inSession voted in a session, not in writing
  * @param seats that were filled and not recused
- * @param votes counted ballots, every kind named
- * @param conditions how many it carries
+ * @param votes the number of counted ballots for every kind of vote
+ * @param conditions the number of attached conditions
  * @param pending how many of them are not settled
- * @param choosing one or several of some options were chosen
- * @param papersClosed the reader has a conflict of interest and reads no papers
+ * @param choosing it was an election or a choice among options
+ * @param papersClosed the user has a conflict of interest and may not read the documents
  */
 public record Decision(
         UUID id,
@@ -57,30 +57,30 @@ public record Decision(
     public record About(UUID id, String reference, String name) {}
 
     /**
-     * Another decision on the matter.
+     * Another decision on the same subject.
      *
-     * @param round its last one
-     * @param outcome null while it is not decided
+     * @param round its latest round
+     * @param outcome null until it is decided
      */
     @Schema(name = "DecisionLink")
     public record Link(UUID item, UUID round, String title, @Nullable Outcome outcome) {
 
-        /** What was never decided is in no register: its vote was withdrawn or goes on. */
+        /** An undecided matter is not in the register: its vote was withdrawn or is still open. */
         @JsonIgnore
         public boolean isDecided() {
             return outcome != null;
         }
     }
 
-    /** @param due null where it was looked at and no further day is planned */
+    /** @param due null if the decision was reviewed and no further review is planned */
     public record Review(@Nullable LocalDate due, String grounds, UUID by, Instant at) {}
 
-    /** Another decision stands in its place. */
+    /** Whether a later decision has replaced this one. */
     public boolean superseded() {
         return supersededBy != null && supersededBy.outcome() != null;
     }
 
-    /** Is it to be looked at again by now? */
+    /** Whether the review date has been reached. */
     public boolean dueForReview(LocalDate today) {
         return review != null && review.due() != null && !review.due().isAfter(today) && !superseded();
     }

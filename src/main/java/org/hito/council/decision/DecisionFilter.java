@@ -6,11 +6,11 @@ import org.hito.council.rule.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which decisions are asked for; nulls leave a side open.
+ * A filter for the decision register; a null component does not filter.
  *
- * @param from first day on which it was decided
- * @param to last day on which it was decided
- * @param text words of title, initiative, conditions, and of the papers where these are open to the reader
+ * @param from first decision date
+ * @param to last decision date
+ * @param text search terms for the title, initiative and conditions, and for the documents if the user may read them
  */
 public record DecisionFilter(
         @Nullable UUID body,
@@ -23,11 +23,11 @@ public record DecisionFilter(
 
     public static final DecisionFilter ALL = new DecisionFilter(null, null, null, null, null, null, null);
 
-    /** Decisions by their day of review. */
+    /** Filters decisions by their review date. */
     public enum Review {
-        /** The day has come, and no other decision has taken the place of this one. */
+        /** The review date has been reached, and the decision has not been superseded. */
         DUE,
-        /** A day is set. */
+        /** A review date is set. */
         PLANNED
     }
 }

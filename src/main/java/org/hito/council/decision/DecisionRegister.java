@@ -25,14 +25,14 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Decisions that the acting person sees, newest first: those of rounds that this person may open, and no others. */
+/** Lists and searches decisions, newest first. Returns only those whose rounds the current user may open. */
 @Component
 public class DecisionRegister {
 
     /**
-     * What of a decision is searched; papers only where the reader may open them, which is asked of hits alone. It stands in a
-     * subquery, of which PostgreSQL cannot guess how few pass: for several words it expects next to none, and gathers all decisions before
-     * it takes the first.
+     * The text search condition. Documents are searched only if the user may open them, which is checked for hits only. It
+     * is a subquery to hide its selectivity from PostgreSQL, which would expect almost no hits for several words and load
+     * all decisions before returning the first.
      */
     private static final String WORDS =
             """
@@ -103,8 +103,8 @@ public class DecisionRegister {
     }
 
     /**
-     * Planning this takes four times as long as answering it. Which rounds they are is hidden in a subquery, so that PostgreSQL keeps one plan
-     * for all readers and filters.
+     * Loads the decisions of these rounds. Planning this query takes four times as long as running it, so the ids are hidden
+     * in a subquery and PostgreSQL reuses one plan for all users and filters.
      */
     private List<Decision> whole(List<UUID> seen) {
         return scope.bind(jdbc.sql(
@@ -115,10 +115,10 @@ public class DecisionRegister {
     }
 
     /**
-     * Those of these days about several initiatives, by their ids.
+     * Returns the decisions of a period, by initiative id.
      *
      * @param to last day
-     * @param most of each, the newest
+     * @param most the maximum per initiative; the newest are returned
      */
     public Map<UUID, List<Decision>> ofEach(Collection<UUID> initiatives, LocalDate from, LocalDate to, int most) {
         Map<UUID, List<Decision>> each = new HashMap<>();
@@ -136,7 +136,10 @@ public class DecisionRegister {
         return each;
     }
 
-    /** The item is looked up by itself: in the join PostgreSQL takes that condition to cost nothing, and asks it of all decisions. */
+    /**
+     * The matter is read in a subquery: in a join PostgreSQL would treat the condition as free and evaluate it for all
+     * decisions.
+     */
     private static String saying(Candidates items) {
         return " AND %s AND (SELECT %s FROM council_item i WHERE i.id = r.item) AND %s"
                 .formatted(items.among(), items.mayFit(), WORDS);
@@ -152,7 +155,7 @@ public class DecisionRegister {
                 + (filter.review() == DecisionFilter.Review.PLANNED ? " AND w.due IS NOT NULL" : "");
     }
 
-    /** The decision, if the acting person sees it. */
+    /** Returns the decision if the current user may see it. */
     public Decision visible(UUID round) {
         return past.since(
                 () -> jdbc.sql("SELECT closed_at FROM council_round WHERE id = ?")
@@ -172,7 +175,7 @@ public class DecisionRegister {
 
     private record One(UUID round) {}
 
-    /** Those of these rounds that the acting person sees, in any order. */
+    /** Returns the decisions of these rounds that the current user may see, in any order. */
     public List<Decision> all(Collection<UUID> rounds) {
         return ofReader(" AND r.id = ANY (:rounds)")
                 .param("rounds", rounds.toArray(UUID[]::new))
@@ -181,7 +184,7 @@ public class DecisionRegister {
     }
 
     /**
-     * Rounds in which anything was decided in these days, for whoever may see all of them; that is asked by the caller.
+     * Returns all rounds decided in a period. The caller must check that the user may see all of them.
      *
      * @param to last day
      */
@@ -192,7 +195,7 @@ public class DecisionRegister {
                 .list();
     }
 
-    /** Notes that the acting person takes what this filter finds out of the system. */
+    /** Records in the audit log that the current user exported the decisions matching this filter. */
     @Transactional(propagation = Propagation.REQUIRES_NEW)
     public void exported(String format, Map<String, String> asked) {
         trail.exported(format, asked);

@@ -4,7 +4,7 @@ import org.hito.council.body.BodyNames;
 import org.hito.council.item.ReaderScope;
 import org.hito.platform.Rows;
 
-/** One statement for decisions with everything that the register says of them. It names the reader {@code :person}. */
+/** The SQL query and row mapper for decisions in the register. The parameter {@code :person} is the current user. */
 final class DecisionRows {
 
     static final Rows<Decision> ROW = Rows.of(Decision.class);

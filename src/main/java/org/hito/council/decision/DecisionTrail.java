@@ -9,7 +9,7 @@ import org.hito.audit.TrailEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What the trail keeps of the register: days of review, with the decision, and who took what out of it. */
+/** Writes the audit entries of the decision register: review dates, logged with the decision, and exports. */
 @Component
 class DecisionTrail {
 

@@ -13,7 +13,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Tells the chair of the body and the director of the initiative, once for each day, that a decision is to be looked at again. */
+/** Notifies the body's chair and the initiative's director, once per review date, that a decision is due for review. */
 @Component
 public class DueReviews {
 
@@ -36,7 +36,7 @@ public class DueReviews {
         this.events = events;
     }
 
-    /** A second node waits for the rows and finds them told. */
+    /** Sends the due notifications. A second node waits for the row locks and then finds the rows already notified. */
     @Transactional
     @Scheduled(initialDelayString = "1m", fixedDelayString = "1h")
     public void tell() {
@@ -54,7 +54,7 @@ public class DueReviews {
                 .forEach(this::tell);
     }
 
-    /** It was looked at, and no other day is planned. */
+    /** Withdraws the notification after the last planned review. */
     void over(UUID round) {
         notices.withdraw(path(round));
     }

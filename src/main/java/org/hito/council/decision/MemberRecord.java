@@ -4,16 +4,16 @@ import java.util.UUID;
 import org.hito.council.body.Position;
 
 /**
- * How somebody took part in the rounds of a body to which that person was called; rounds that are open, adjourned or
- * withdrawn do not count. Called is cast, represented, recused and missed together.
+ * A member's participation in the rounds of a body to which they were called. Open, adjourned and withdrawn rounds do not
+ * count. {@code called} is the sum of cast, represented, recused and missed.
  *
- * @param institution of the seat, as it was called last
+ * @param institution the seat's latest name
  * @param cast own ballots that counted, abstentions included
- * @param abstained how many of these abstained
- * @param represented ballots of a substitute for this person
- * @param recused a conflict of interest, or an item of one's own
- * @param missed no ballot
- * @param settled how many of the missed closed early, because no ballot could have changed them
+ * @param abstained how many of these were abstentions
+ * @param represented ballots that a substitute cast for this person
+ * @param recused rounds with a conflict of interest or on the member's own matter
+ * @param missed rounds without a ballot
+ * @param settled how many missed rounds closed early because no ballot could have changed the result
  */
 public record MemberRecord(
         UUID person,

@@ -11,11 +11,11 @@ import org.hito.platform.NotAllowed;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The record of each member of a body; for whoever chairs it today and for the auditor, and for nobody else. */
+/** Loads the voting record of each member of a body. Only the current chair and auditors may read it. */
 @Component
 public class MemberRecords {
 
-    /** Matters whose votes a page can wait for. */
+    /** The most matters whose votes can be counted while a page loads. */
     private static final int AT_ONCE = 300;
 
     private final JdbcClient jdbc;
@@ -53,7 +53,7 @@ public class MemberRecords {
         }
     }
 
-    /** Those who hold a seat today before the others, then in the order of the seats. */
+    /** Returns the records, current seat holders first, then in seat order. */
     public List<MemberRecord> of(UUID body) {
         mustSee(body);
         return jdbc.sql(

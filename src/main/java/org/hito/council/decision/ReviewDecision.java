@@ -70,7 +70,7 @@ public class ReviewDecision
         this.clock = clock;
     }
 
-    /** What the acting person is to these decisions now. */
+    /** Loads the current user's roles for these decisions. */
     public Reviewer reviewer(Collection<Decision> decisions) {
         UUID person = currentActor.person();
         return new Reviewer(

@@ -5,9 +5,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The day has come to look at a decision again. Published once for each day, in the transaction that tells of it.
+ * Event: a decision is due for review. Published once per review date, in the transaction that sends the notification.
  *
- * @param round the one that decided
+ * @param round the round that made the decision
  */
 public record ReviewDue(
         UUID round, String title, UUID body, @Nullable UUID initiative, LocalDate due, String grounds) {}

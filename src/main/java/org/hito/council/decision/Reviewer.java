@@ -4,10 +4,10 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What the acting person is to decisions, read once for all of them.
+ * The roles that let the current user review decisions, loaded once for all of them.
  *
- * @param chaired bodies that the person chairs today
- * @param kept initiatives whose secretary the person is
+ * @param chaired bodies that the user chairs today
+ * @param kept initiatives whose secretary the user is
  */
 public record Reviewer(Set<UUID> chaired, Set<UUID> kept) {
 

@@ -7,10 +7,10 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a decision is to be looked at again.
+ * The request body that plans the review of a decision.
  *
- * @param date left out, it was looked at and no further day is planned
- * @param others keys that have no place in it
+ * @param date if omitted, the decision was reviewed and no further review is planned
+ * @param others unknown JSON keys
  */
 public record SentReview(
         @Nullable String grounds,

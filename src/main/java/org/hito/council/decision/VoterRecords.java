@@ -17,8 +17,8 @@ import org.hito.platform.PastMoment;
 import org.springframework.stereotype.Component;
 
 /**
- * Where the history of a vote itself holds what those were called who voted. What people are called now is told by the history of the
- * system, which the proof of a decision does not hold.
+ * Compares voters' names with those in the vote's own audit entries. Current names are logged in the system stream, which
+ * the proof of a decision does not include.
  */
 @Component
 class VoterRecords implements RecordDeclaration {
@@ -39,7 +39,7 @@ class VoterRecords implements RecordDeclaration {
         return List.of(RecordType.withoutTable("voter").comparedBy(this::comparisons));
     }
 
-    /** Whoever was called otherwise later had the name that the first change after the vote took away. */
+    /** If a voter was renamed later, the name at the time of the vote is the old name in the first rename after it. */
     private List<Comparison> comparisons() {
         return PastMoment.read() != null
                 ? List.of()

@@ -1,6 +1,6 @@
 /**
- * The register of decisions: what bodies resolved, in session or in writing, for whoever may see it, with the day on which
- * a decision is to be looked at again; and how each member took part. It reads rounds and changes nothing in them.
+ * The decision register: the decisions of bodies, made in session or in writing, with their review dates, and each member's
+ * voting record. It reads rounds and never changes them.
  */
 @NamedInterface("decision")
 @NullMarked

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 
 /**
- * Whoever convenes a body asks it to choose among candidates or options. The choice waits for the agenda of the next session, or is
- * voted on in writing at once if the body's rule allows that.
+ * The convener of a body asks it to choose among candidates or options. The choice waits for the agenda of the next session,
+ * or is voted on in writing at once if the body's rule allows that.
  */
 @CommandForm(title = "council.choice.ask", lead = "council.choice.ask.lead", branching = true)
 @CommandRoute(
@@ -81,8 +81,8 @@ public class AskToChoose
     public record Asked(UUID item, @Nullable Round round) {}
 
     /**
-     * @param item as {@code items} of a session takes it
-     * @param round of the written vote that has begun, or null where the choice waits for a session
+     * @param item the matter's id, for use in {@code items} of a session
+     * @param round the written vote that was opened, or null if the choice waits for a session
      */
     public record AskedView(UUID item, @Nullable UUID round) {}
 
@@ -163,7 +163,10 @@ public class AskToChoose
         return new AskedView(asked.item(), round == null ? null : round.id());
     }
 
-    /** A secretary, who does not vote: whoever submits an item loses the vote on it, and a chair who convenes keeps the own one. */
+    /**
+     * Picks a secretary without a vote as the submitter. A submitter may not vote on their own matter, and a convening chair
+     * should not lose their vote.
+     */
     private UUID submitter(UUID body) {
         UUID me = currentActor.person();
         List<UUID> free = access.secretaries(body).stream()

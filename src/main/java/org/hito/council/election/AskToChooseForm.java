@@ -7,12 +7,12 @@ import org.hito.council.rule.Tie;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a body is asked to choose.
+ * The form that sets up an election or a choice among options.
  *
- * @param candidates ids of seats, for the chair
- * @param from first day on which whoever is elected chairs
- * @param options for anything else
- * @param ballot open if it is left out
+ * @param candidates ids of seats, for the election of a chair
+ * @param from the elected chair's first day
+ * @param options for any other choice
+ * @param ballot open by default
  */
 public record AskToChooseForm(
         String title,

@@ -11,8 +11,8 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * Whoever is elected to the chair chairs from the day that the question named, and never before the day after the decision: who
- * opened a session also closes it.
+ * Gives the chair to the winner of an election, from the date named in the matter. That date is never before the day after
+ * the decision, so the chair who opened a session also closes it.
  */
 @Component
 class ElectedChair {

@@ -16,8 +16,8 @@ import org.springframework.context.event.EventListener;
 import org.springframework.stereotype.Component;
 
 /**
- * After a tie that leaves places free the body votes again: what is left to choose waits for the next agenda, among everything that
- * was not chosen.
+ * Creates a runoff when a tie leaves places unfilled. The new matter offers all options that were not chosen and waits for
+ * the next agenda.
  */
 @Component
 class VoteAgain {

@@ -1,4 +1,4 @@
-/** Elections and alternatives: how a choice comes before a body, and what follows by itself from what it chooses. */
+/** Elections and choices among options: submitting them to a body and applying their results. */
 @NamedInterface("election")
 @NullMarked
 package org.hito.council.election;

@@ -4,9 +4,9 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.council.rule.Vote;
 
-/** What answers lead to, where that differs from what they usually do; told by whoever owns the question. */
+/** Lets the module that owns a matter explain the effect of each vote option, where it differs from the usual one. */
 public interface AnswersInWords {
 
-    /** What stands at the answer itself, in the reader's language; empty for items that mean what they always mean. */
+    /** Returns the text shown next to each option, in the user's language; empty if the options have their usual meaning. */
     Map<Vote, String> of(UUID item);
 }

@@ -6,10 +6,10 @@ import java.util.stream.Stream;
 import org.springframework.context.MessageSource;
 import org.springframework.util.StringUtils;
 
-/** Messages as lines with places, so that what was composed of them is known again. */
+/** Splits messages into line templates with placeholders, so that stored text generated from them can be recognised. */
 public final class ComposedLines {
 
-    /** Stands for any number but one where a message speaks of one thing and of several in different words. */
+    /** A sample number that selects the plural form of a message. */
     private static final int SEVERAL = 97;
 
     private ComposedLines() {}

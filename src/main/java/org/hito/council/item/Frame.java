@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the application composed around something, so that it is known again and said in another language.
+ * A template that recognises text generated from it, so that the text can be translated.
  *
- * @param text with places from <code>{0}</code> on, in any order, or without any
- * @param value pattern of what stands in a place
+ * @param text with optional placeholders from <code>{0}</code> on, in any order
+ * @param value the regular expression for a placeholder's value
  */
 record Frame(String text, String value) {
 
@@ -29,9 +29,11 @@ record Frame(String text, String value) {
     }
 
     /**
-     * @param frames in the language in which it may have been composed
-     * @param other the same in the language in which it is said
-     * @return null if none of them composed it
+     * Translates generated text.
+     *
+     * @param frames the templates in the possible source language
+     * @param other the same templates in the target language
+     * @return null if no template matches
      */
     static @Nullable String said(String composed, List<Frame> frames, Supplier<List<Frame>> other) {
         for (int i = 0; i < frames.size(); i++) {
@@ -43,7 +45,7 @@ record Frame(String text, String value) {
         return null;
     }
 
-    /** What stands in its places, by their numbers; null if the line is another. */
+    /** Returns the placeholder values by number, or null if the line does not match. */
     @Nullable
     Map<String, String> read(String line) {
         int first = text.indexOf('{');

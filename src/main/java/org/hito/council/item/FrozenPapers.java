@@ -5,17 +5,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Papers that a module froze when it put them before a body, for those who take them away. Each is found by its address, as
- * {@link Paper#href()} has it: its hash would be that of another one once somebody has changed it.
+ * Gives access to the documents that a module froze when it submitted them to a body, for download and export. A document is
+ * looked up by its URL path, {@link Paper#href()}, because its hash would no longer match after tampering.
  */
 public interface FrozenPapers {
 
-    /** Whether papers of the module lie at such an address, those that somebody took away included. */
+    /** Whether this path belongs to the module's documents, even if the document has been removed. */
     boolean lieAt(String path);
 
-    /** At which of these addresses there is one, without reading the texts: of those there may be many. */
+    /** Returns the paths at which a document exists, without loading the texts, which may be many. */
     Set<String> there(Collection<String> paths);
 
-    /** The text as it stands. */
+    /** Returns the text as it is stored now. */
     Optional<String> text(String path);
 }

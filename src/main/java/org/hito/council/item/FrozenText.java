@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a council is asked, line by line, as it was written; what enumerates begins with a bullet, and names each thing once. */
+/** Splits the submitted text of a matter into lines. List entries begin with a bullet, and duplicates among them are dropped. */
 public final class FrozenText {
 
     public static final String BULLET = "• ";

@@ -9,15 +9,15 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a body is asked. It is decided in one or more numbered rounds, of which only the last may be open.
+ * A matter: a question put to a body. It is decided in one or more numbered rounds, of which only the last may be open.
  *
  * @param project set for a project at a gate, else null
  * @param submission how often the same matter came before the body, this time included
- * @param text what the members read first, in about ten lines
- * @param supersedes an item already decided, whose decision a decision on this one replaces; both stay visible
- * @param parties institutions that benefit; a seat of one of them is proposed for recusal
- * @param choice what it asks to choose among, or null where it is decided by yes or no
- * @param secret nobody learns who votes what
+ * @param text the summary that members read first, about ten lines
+ * @param supersedes a decided matter whose decision this one would replace; both stay visible
+ * @param parties institutions that benefit; their seats are proposed for recusal
+ * @param choice the options to choose among, or null for a yes-or-no matter
+ * @param secret whether the ballots are secret
  */
 public record Item(
         UUID id,
@@ -37,13 +37,13 @@ public record Item(
         @Nullable Choice choice,
         boolean secret) {
 
-    /** @param known firms of the cluster, so that one of them is recognised by any of its names */
+    /** @param known the cluster's firms, so that a firm is recognised by any of its names */
     public boolean hasParty(String institution, KnownFirms known) {
         String name = known.key(institution);
         return parties.stream().anyMatch(party -> known.key(party).equals(name));
     }
 
-    /** Names of what it asks to choose among; none where it is decided by yes or no. */
+    /** Returns the names of the options; empty for a yes-or-no matter. */
     public List<String> options() {
         return choice == null
                 ? List.of()

@@ -3,15 +3,15 @@ package org.hito.council.item;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.swagger.v3.oas.annotations.Hidden;
 
-/** What a body is asked about. */
+/** The kind of matter that a body decides. */
 public enum ItemKind {
     MILESTONE,
     PROJECT,
     STRATEGIC,
-    /** The plan or the report of a year in which an initiative operates; programs know it as a strategic matter. */
+    /** The annual plan or report of an operating initiative. The REST API shows it as a strategic matter. */
     @Hidden
     @JsonProperty("STRATEGIC")
     YEAR,
-    /** To waive a condition that the body set, or to give it more time. */
+    /** A motion to waive or extend a condition that the body set. */
     CONDITION
 }

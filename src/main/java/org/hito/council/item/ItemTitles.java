@@ -11,8 +11,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * Titles of items for pages, as {@code @titles}. The record keeps a title as it was submitted; what the application itself
- * composed of it is said in the reader's language.
+ * Translates the generated parts of matters' titles and texts into the user's language. Titles are stored as they were
+ * submitted. Templates use it as {@code @titles}.
  */
 @Component("titles")
 public class ItemTitles {
@@ -22,10 +22,10 @@ public class ItemTitles {
 
     private final List<ComposedTitles> composed;
 
-    /** They stay the same while Hito runs. */
+    /** A cache; the templates do not change at runtime. */
     private final Map<Locale, Words> words = new ConcurrentHashMap<>();
 
-    /** What the modules compose titles and lines of, in one language. */
+    /** All modules' title and line templates in one language. */
     private record Words(
             List<Frame> frames, List<String> beginnings, List<String> earlierBeginnings, List<Frame> lines) {}
 
@@ -37,12 +37,12 @@ public class ItemTitles {
         return say(title, LocaleContextHolder.getLocale());
     }
 
-    /** The same for what stands below a title. */
+    /** Translates the lines of a matter's text. */
     public List<String> sayAll(List<String> lines) {
         return lines.stream().map(this::line).toList();
     }
 
-    /** The same for a text as a whole. */
+    /** Translates a whole text, line by line. */
     public String sayText(String text) {
         return String.join("\n", sayAll(text.lines().toList()));
     }
@@ -62,7 +62,7 @@ public class ItemTitles {
         return say(line, language);
     }
 
-    /** The same for minutes, which are written in two languages whoever reads. */
+    /** Translates a title into the given language; minutes are written in both languages regardless of the user. */
     public String say(String title, Locale language) {
         for (Locale kept : KEPT) {
             String said = Frame.said(
@@ -86,14 +86,14 @@ public class ItemTitles {
         return title;
     }
 
-    /** Where the page says already of what a title is, its beginning stands for it. */
+    /** Strips the colon from a prefix, which is used alone where the page already names the subject. */
     private static String alone(String beginning) {
         return beginning.endsWith(COLON) ? beginning.substring(0, beginning.length() - COLON.length()) : beginning;
     }
 
     /**
-     * What the record may have where a reader finds a word in what the application composed, in any language and with its places as in
-     * {@link ComposedTitles#frames}.
+     * For searching: returns the stored variants, in any language, of the generated texts in which the user would see this
+     * word. Placeholders are as in {@link ComposedTitles#frames}.
      *
      * @param word in lower case and without accents
      */

@@ -11,8 +11,8 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
 /**
- * Items that may have what somebody typed, whoever sees them. Lists go through their rounds from the newest on until a page is full,
- * which for words that few have would be all of them; so those few are found first.
+ * Narrows a text search to candidate matters, without checking access. Lists scan rounds from the newest until a page is
+ * full, which for a rare term would scan all of them, so the few matches are found first.
  */
 @Component
 public class ItemsByWords {
@@ -20,10 +20,11 @@ public class ItemsByWords {
     private static final int FEW = 500;
 
     /**
-     * Where a word may stand. Both take its number, and the texts of initiatives and of conditions as they are held against it.
+     * The columns in which to search for a term. Both SQL templates take the term's index and the searchable text
+     * expressions of initiatives and conditions.
      *
-     * @param gathered query for the items that have it; each part has an index
-     * @param having the same as a condition over {@code council_item i}
+     * @param gathered a query for the matching matters; each part uses an index
+     * @param having the same as a condition on {@code council_item i}
      */
     private record Places(String gathered, String having) {}
 
@@ -44,11 +45,12 @@ public class ItemsByWords {
                     + " OR i.search_text LIKE :word%1$d OR i.id IN (SELECT item FROM council_condition WHERE %3$s LIKE :word%1$d)");
 
     /**
-     * What a statement puts before its own look at the words, which costs more. Neither condition leaves out an item that has them all.
+     * Cheap conditions that a query applies before its own, more expensive text match. Neither excludes a matter that has
+     * all the terms.
      *
-     * @param few the items, unless they are many
-     * @param mayFit a condition over {@code council_item i}
-     * @param words the patterns that it names
+     * @param few the matching matters, unless there are many
+     * @param mayFit a condition on {@code council_item i}
+     * @param words the patterns that the condition refers to
      */
     public record Candidates(Optional<List<UUID>> few, String mayFit, List<String> words) {
 
@@ -71,12 +73,12 @@ public class ItemsByWords {
         this.jdbc = jdbc;
     }
 
-    /** By their title or their initiative. */
+    /** Searches titles and initiatives. */
     public Candidates called(String typed) {
         return in(IN_NAME, typed);
     }
 
-    /** By their papers and conditions as well. */
+    /** Searches titles, initiatives, documents and conditions. */
     public Candidates saying(String typed) {
         return in(ANYWHERE, typed);
     }
@@ -109,7 +111,7 @@ public class ItemsByWords {
                 SearchWords.against(SearchWords.plainSql("text"), words.get(n)));
     }
 
-    /** An item counts once for each place that has the word, so that gathering can stop early. */
+    /** A matter counts once per column that has the term, so that the query can stop early. */
     private Optional<List<UUID>> few(String query, List<String> words) {
         return Optional.of(named(jdbc.sql(query + " LIMIT " + (FEW + 1)), words)
                         .query(UUID.class)

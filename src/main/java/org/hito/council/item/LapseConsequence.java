@@ -5,11 +5,11 @@ import io.swagger.v3.oas.annotations.Hidden;
 
 /** What follows when a condition of an approval lapses. */
 public enum LapseConsequence {
-    /** What was approved goes before the body again. */
+    /** The approved milestone goes before the body again. */
     MILESTONE_REOPENS,
     /** Nothing more is spent on the project. */
     STOP_MONEY,
-    /** It stays on record, and is accounted for with the year; programs are told the first half. */
+    /** It stays on record and is included in the annual report. The REST API shows it as {@code ON_RECORD}. */
     @Hidden
     @JsonProperty("ON_RECORD")
     IN_REPORT,

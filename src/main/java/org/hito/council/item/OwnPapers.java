@@ -6,14 +6,17 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Papers that an item brought along as it was submitted. Those that sessions add and take away have entries of their own. */
+/**
+ * Selects the documents that were submitted with a matter, for its audit entry. Documents that sessions add or remove have
+ * their own entries.
+ */
 public final class OwnPapers {
 
     private static final String OF_SESSION = "/sessions/";
 
     private OwnPapers() {}
 
-    /** As the entry tells them. */
+    /** Returns the documents in the format of the audit entry. */
     public static List<Map<String, String>> of(List<Paper> papers) {
         return papers.stream()
                 .filter(it -> !it.href().startsWith(OF_SESSION))
@@ -21,7 +24,7 @@ public final class OwnPapers {
                 .toList();
     }
 
-    /** The same of what stands in the table, which may have been spoiled. */
+    /** Does the same for the JSON stored in the table, which may be corrupt. */
     public static @Nullable Object kept(@Nullable Object papers) {
         return papers instanceof List<?> all
                 ? all.stream()

@@ -1,9 +1,9 @@
 package org.hito.council.item;
 
 /**
- * Something that the members read before they vote.
+ * A document that members read before they vote on a matter.
  *
- * @param href where it is read, relative to the application
- * @param sha256 hex hash of what was frozen at submission
+ * @param href its URL, relative to the application
+ * @param sha256 hex hash of the content that was frozen at submission
  */
 public record Paper(String name, String href, String sha256) {}

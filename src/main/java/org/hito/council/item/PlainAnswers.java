@@ -5,15 +5,15 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.council.rule.Vote;
 
-/** What can be answered to some items; told by the room that owns their question. */
+/** Lets the package that owns a matter restrict the vote options for it. */
 public interface PlainAnswers {
 
     Set<Vote> PLAIN = Set.of(Vote.APPROVE, Vote.RETURN, Vote.ABSTAIN);
 
-    /** The body approves it or sends it back with what to correct: there is nothing to reject, and no condition to follow. */
+    /** Whether the body can only approve the matter or return it with remarks: no rejection and no conditions. */
     boolean isPlain(UUID item);
 
-    /** What a member can say. */
+    /** Returns the votes that a member may cast. */
     default Set<Vote> of(UUID item) {
         return isPlain(item) ? PLAIN : EnumSet.allOf(Vote.class);
     }

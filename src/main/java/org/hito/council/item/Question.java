@@ -7,12 +7,12 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What whoever submits something to a body passes; see {@link Item}.
+ * The input for submitting a matter to a body; see {@link Item}.
  *
  * @param project set for a project at a gate, else null
  * @param submission how often the same matter comes before the body, this time included
- * @param secret nobody learns who votes what; whoever passes it has asked the rule of the body
- * @param onlyInSession the body decides it only when it meets; nothing else than a session takes it up
+ * @param secret whether the ballots are secret; the caller has checked that the body's rule allows it
+ * @param onlyInSession it may be decided only in a session
  */
 public record Question(
         UUID body,
@@ -63,7 +63,7 @@ public record Question(
                 false);
     }
 
-    /** A question about no project that takes the place of no earlier decision. */
+    /** A question that concerns no project and supersedes no decision. */
     public Question(
             UUID body,
             ItemKind kind,
@@ -78,7 +78,7 @@ public record Question(
         this(body, kind, initiative, phase, null, submission, title, text, papers, parties, submitter, null);
     }
 
-    /** The same, never asked in writing. */
+    /** Returns a copy that may be decided only in a session. */
     public Question atSessions() {
         return new Question(
                 body,

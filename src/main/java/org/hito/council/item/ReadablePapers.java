@@ -5,19 +5,23 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Shows {@link FrozenPapers} as the pages of their module do, for those who read them elsewhere. */
+/** Renders {@link FrozenPapers} outside their module, in the same way as the module's own pages. */
 public interface ReadablePapers {
 
     /**
-     * @param lead what it is about, or null
-     * @param fragment of a template, which takes the view
-     * @param files that were put before the body with it
+     * @param lead a short description, or null
+     * @param fragment the template fragment that renders the view
+     * @param files the files that were submitted with the document
      */
     record Readable(@Nullable String lead, String fragment, Object view, List<File> files) {}
 
-    /** @param use what it was shown for */
+    /** @param use the purpose for which it was attached */
     record File(UUID id, String name, String use) {}
 
-    /** @param path where it lies; empty for papers of others */
+    /**
+     * Returns empty for another module's document.
+     *
+     * @param path the document's URL path
+     */
     Optional<Readable> read(String path);
 }

@@ -14,16 +14,17 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
 /**
- * What the acting person sees of items, the same as {@link RoundAccess} says of one: all of them, those of own initiatives and
- * of initiatives before own bodies, free ones of own bodies, those that ever stood on the agenda of a session that the person
- * convened or keeps, and those of whose frozen roll the person is. Lists put it into their statement, so that nothing else is ever read.
+ * SQL conditions that limit lists to the matters that the current user may see, so that no others are read. They match
+ * {@link RoundAccess}. A user sees either all matters or: those of their own initiatives and of initiatives before their
+ * bodies; their bodies' matters without an initiative; those ever on the agenda of a session that they convened or were
+ * secretary of; and those on whose voter roll they are.
  */
 @Component
 public class ReaderScope {
 
     /**
-     * The person {@code :person} convened or keeps a session that has {@code council_item i} on its agenda, or had: what was left out
-     * there and is asked in writing stays a matter of that person.
+     * True if {@code :person} convened or is secretary of a session that has or had {@code council_item i} on its agenda.
+     * They retain access to a matter that was left out and then voted on in writing.
      */
     public static final String KEPT =
             """
@@ -33,7 +34,7 @@ public class ReaderScope {
             """;
 
     /**
-     * Who stands on the roll of which round today, also while the past is read: columns {@code round}, {@code holder}, {@code substitute}
+     * Today's voter rolls, even when a past date is being read. Columns: {@code round}, {@code holder}, {@code substitute}
      * and {@code recusal}.
      */
     private static final String ROLL = "hito_past.roll_today";
@@ -42,7 +43,7 @@ public class ReaderScope {
     public static final String STANDS_ASIDE =
             ":person IN (s.holder, s.substitute) AND s.recusal IN ('DECLARED', 'CLAIMED')";
 
-    /** The person {@code :person} is recused today in the last round of {@code council_item i}, whatever an earlier one says. */
+    /** True if {@code :person} is recused today in the latest round of {@code council_item i}, regardless of earlier rounds. */
     public static final String RECUSED =
             """
             EXISTS (SELECT 1 FROM %s s
@@ -52,8 +53,9 @@ public class ReaderScope {
                     .formatted(ROLL, STANDS_ASIDE);
 
     /**
-     * Any of the ways by which {@link #over} finds something: for whoever has none, as administrators, no list is gone through. Rolls are
-     * asked in the order of an index: they name so few people that PostgreSQL would read them all in the hope of an early hit.
+     * True if the user has any of the relations that {@link #over} checks. For users with none, such as administrators, no
+     * list is scanned. Rolls are read in index order: they name so few people that PostgreSQL would otherwise scan them all,
+     * expecting an early hit.
      */
     private static final String RELATED =
             """
@@ -66,7 +68,7 @@ public class ReaderScope {
             """
                     .formatted(Team.TODAY, ROLL);
 
-    /** Whether {@link #over} finds anything at all, for statements that ask of one row after the other. */
+    /** Whether {@link #over} can match anything at all, for queries that check row by row. */
     public static final String ANY = "(:everything OR :related)";
 
     private final JdbcClient jdbc;
@@ -80,10 +82,10 @@ public class ReaderScope {
     }
 
     /**
-     * A condition over {@code council_item i}, in brackets.
+     * Returns the visibility condition on {@code council_item i}, in brackets.
      *
-     * @param round the column that holds the id of a round of the item
-     * @param or one more way to see it, begins with OR, or empty
+     * @param round the column with the id of a round of the matter
+     * @param or an additional way to see it, beginning with OR, or empty
      */
     public static String over(String round, String or) {
         return """
@@ -95,7 +97,10 @@ public class ReaderScope {
                 .formatted(or, Team.TODAY, KEPT, ROLL, round, Exclusion.listed("i.initiative"));
     }
 
-    /** The condition that {@code :person} is recused from the latest item of an initiative, which closes all its documents. */
+    /**
+     * Returns the condition that {@code :person} is recused from an initiative's latest matter, which hides all its
+     * documents from them.
+     */
     public static String recusedFromLatest(String initiative) {
         return """
                 (cardinality(:bodies) > 0 AND (SELECT %s FROM council_item i WHERE i.initiative = %s

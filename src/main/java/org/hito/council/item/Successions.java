@@ -9,20 +9,20 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Which decision took the place of which; both stay readable and point at each other. */
+/** Finds which decision superseded which. Both stay readable and link to each other. */
 @Component
 public class Successions {
 
     /**
-     * An item by its last round.
+     * A matter with its latest round.
      *
-     * @param corrected nothing was decided on the earlier one: whoever asked took it back and asked rightly
+     * @param corrected the earlier matter was never decided: its submitter withdrew it and submitted a corrected one
      */
     public record Link(UUID item, UUID round, String title, boolean corrected) {}
 
     /**
-     * @param earlier what an item supersedes, by its id
-     * @param later what superseded an item, by its id; the newest where there are several
+     * @param earlier the matter that each matter supersedes, by id
+     * @param later the matter that superseded each matter, by id; the newest if there are several
      */
     public record Links(Map<UUID, Link> earlier, Map<UUID, Link> later) {}
 

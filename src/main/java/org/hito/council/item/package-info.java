@@ -1,4 +1,4 @@
-/** What a body is asked: its kind, text, papers and parties, whatever becomes of it. */
+/** Matters put to a body: their kind, text, documents and interested parties, independent of any vote. */
 @NamedInterface("item")
 @NullMarked
 package org.hito.council.item;

@@ -12,7 +12,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Holds the tasks of a point to what its minutes say: what is new begins, what they tell no more ends, the rest goes on. */
+/**
+ * Synchronises the action items of an agenda item with its minutes: starts new ones, drops removed ones and leaves the rest
+ * running.
+ */
 @Component
 public class AgreeTasks {
 
@@ -32,7 +35,7 @@ public class AgreeTasks {
         this.clock = clock;
     }
 
-    /** Point by point, in the order in which they were agreed. */
+    /** Returns the action items by agenda item, in the order in which they were agreed. */
     public List<AgreedTask> of(UUID minutes) {
         return table.of(minutes);
     }

@@ -5,9 +5,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be done.
+ * The text, assignee and due date of an action item.
  *
- * @param person who does it, or null where it is somebody without an account
- * @param name of whoever has none, or null
+ * @param person the assignee, or null if they have no account
+ * @param name the name of an assignee without an account, or null
  */
 public record Agreed(String text, @Nullable UUID person, @Nullable String name, LocalDate until) {}

@@ -12,7 +12,7 @@ import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
-/** Tells the next session what became of the things agreed before it. */
+/** Supplies a session with the status of the action items from the body's earlier sessions. */
 @Component
 class AgreedOfBody implements AgreedBefore {
 

@@ -14,7 +14,7 @@ import org.hito.audit.record.RecordType;
 import org.hito.audit.record.TrailedRows;
 import org.springframework.stereotype.Component;
 
-/** Declares the tasks that were agreed in a session. */
+/** Declares the record type of the action items agreed in sessions. */
 @Component
 class AgreedRecords implements RecordDeclaration {
 

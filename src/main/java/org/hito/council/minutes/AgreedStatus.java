@@ -1,6 +1,6 @@
 package org.hito.council.minutes;
 
-/** What became of an agreed task; one that the minutes tell no more is dropped. */
+/** The status of an action item. One that was removed from the minutes is dropped. */
 public enum AgreedStatus {
     OPEN,
     DONE,

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads and writes what bodies agreed to have done. */
+/** Reads and writes the action items agreed in sessions. */
 @Component
 class AgreedTable {
 
@@ -56,12 +56,11 @@ class AgreedTable {
                 .update();
     }
 
-    /** With its row locked. */
     AgreedTask lock(UUID id) {
         return one("SELECT * FROM council_agreed_task WHERE id = ? FOR UPDATE", id);
     }
 
-    /** What is to be done, by id. */
+    /** Returns the text of each action item, by id. */
     Map<UUID, String> texts(Collection<UUID> ids) {
         return jdbc
                 .sql("SELECT id, text FROM council_agreed_task WHERE id = ANY (?)")
@@ -84,7 +83,7 @@ class AgreedTable {
                 .orElseThrow(() -> new NotFound("problem.agreed-task-not-found"));
     }
 
-    /** What minutes tell, point by point; what was dropped is left out. */
+    /** Returns the action items of these minutes by agenda item, without the dropped ones. */
     List<AgreedTask> of(UUID minutes) {
         return jdbc.sql(
                         "SELECT * FROM council_agreed_task WHERE minutes = ? AND status <> 'DROPPED' ORDER BY point, ordinal")
@@ -93,7 +92,7 @@ class AgreedTable {
                 .list();
     }
 
-    /** What is open in a body, and what was settled since its last session began; the one that is due first before the others. */
+    /** Returns a body's open action items and those settled since its last session began, earliest due date first. */
     List<AgreedTask> sinceLastSession(UUID body) {
         return jdbc.sql(
                         """

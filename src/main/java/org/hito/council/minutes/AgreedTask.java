@@ -5,11 +5,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that a body agreed to have done.
+ * A task assigned in the minutes of a session.
  *
- * @param point of the agenda, 0 where it was agreed outside of them
- * @param what is to be done, by whom and until when
- * @param asked who has the task: the person, or the secretary who asks whoever has no account
+ * @param point the agenda item's number, or 0 if it was agreed outside the agenda
+ * @param what the text, assignee and due date
+ * @param asked who gets the task: the assignee or, if they have no account, the secretary
  * @param outcome null while it is open
  */
 public record AgreedTask(
@@ -23,6 +23,6 @@ public record AgreedTask(
         AgreedStatus status,
         @Nullable Outcome outcome) {
 
-    /** @param told in the words of whoever had the task, or null where it was dropped */
+    /** @param told the report of the person who had the task, or null if it was dropped */
     public record Outcome(@Nullable String told, UUID by, Instant at) {}
 }

@@ -7,7 +7,7 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.springframework.stereotype.Component;
 
-/** What the trail keeps of agreed tasks, in the stream of their body. */
+/** Writes the audit entries of action items, in the stream of their body. */
 @Component
 class AgreedTrail {
 

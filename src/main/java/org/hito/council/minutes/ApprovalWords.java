@@ -7,7 +7,7 @@ import org.hito.council.item.ComposedTitles;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** What a body is asked about minutes: kept in the language of the record, read in any. */
+/** The title and text of the matter that asks a body to approve minutes. They are stored in Spanish and shown in any language. */
 @Component
 class ApprovalWords implements ComposedTitles {
 
@@ -36,7 +36,7 @@ class ApprovalWords implements ComposedTitles {
         return List.of(say("title", language) + " ", say("text", language));
     }
 
-    /** Minutes as one of the papers of a point. */
+    /** The title of minutes when they are a document of an agenda item. */
     @Override
     public List<String> frames(Locale language) {
         return List.of(

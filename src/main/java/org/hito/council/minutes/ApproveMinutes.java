@@ -88,7 +88,7 @@ public class ApproveMinutes implements ButtonCommand<MinutesContext, None> {
         return None.NONE;
     }
 
-    /** The body itself has carried them at a session; whoever is in its chair stands for it. */
+    /** Records that the body approved the minutes at a session. The chair of that session is recorded as the approver. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void byBody(UUID id, UUID round) {
         Minutes minutes = table.lock(id);

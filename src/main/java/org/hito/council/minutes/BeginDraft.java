@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Keeps what the record said when the minutes of a session were drafted, so that words come and go and it stays. */
+/** Stores the generated text of newly drafted minutes, as the fixed base to which the editors' text is added. */
 @Component
 class BeginDraft {
 

@@ -6,11 +6,11 @@ import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Texts as they are kept: JSON in its canonical form (RFC 8785), so that the same words have the same digest everywhere. */
+/** Serialises the text of minutes as canonical JSON (RFC 8785), so that the same text always has the same digest. */
 @Component
 public class CanonicalText {
 
-    /** Both languages of minutes. */
+    /** The text of minutes in Spanish and English. */
     public record Both(MinutesText es, MinutesText en) {}
 
     private final JsonMapper json;

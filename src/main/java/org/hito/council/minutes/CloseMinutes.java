@@ -8,7 +8,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Prints minutes that both have signed and keeps the paper, so that it is the same for ever. */
+/** Prints minutes once the chair and secretary have signed them, and stores the PDF so that it never changes. */
 @Component
 class CloseMinutes {
 

@@ -11,7 +11,7 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads and writes with whom drafts are shared, and what they say. */
+/** Reads and writes the comment periods of draft minutes and the comments on them. */
 @Component
 class CommentTable {
 
@@ -39,7 +39,7 @@ class CommentTable {
                 .optional();
     }
 
-    /** Those of minutes that are still a draft. */
+    /** Returns the comment periods that ended before this day, for minutes that are still drafts. */
     List<Sharing> sharedUntilBefore(LocalDate day) {
         return jdbc.sql(
                         """
@@ -65,7 +65,7 @@ class CommentTable {
                 .update();
     }
 
-    /** There are comments on the draft that nobody has attended to, as {@link DraftComment#answered} tells it. */
+    /** Whether the draft has unanswered comments, as defined by {@link DraftComment#answered}. */
     boolean waiting(UUID minutes) {
         return jdbc.sql(
                         """
@@ -78,10 +78,10 @@ class CommentTable {
                 .single();
     }
 
-    /** A draft, and how many comments nobody has attended to. */
+    /** A draft with its number of unanswered comments. */
     record Unanswered(UUID minutes, int comments) {}
 
-    /** Those of others than this person, as {@link DraftComment#answered} tells it. */
+    /** Counts the unanswered comments written by anyone but this person; see {@link DraftComment#answered}. */
     List<Unanswered> unanswered(UUID person) {
         return jdbc.sql(
                         """
@@ -96,7 +96,7 @@ class CommentTable {
                 .list();
     }
 
-    /** On all points of the minutes, the first one first. */
+    /** Returns the comments on all agenda items of the minutes, oldest first. */
     List<DraftComment> comments(UUID minutes) {
         return jdbc.sql(
                         """

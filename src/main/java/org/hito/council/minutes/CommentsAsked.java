@@ -6,7 +6,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Nobody is asked any more for comments on minutes that are approved. */
+/** Withdraws the notifications that ask for comments once the minutes are approved. */
 @Component
 public class CommentsAsked {
 

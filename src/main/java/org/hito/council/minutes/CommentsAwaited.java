@@ -8,7 +8,7 @@ import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
-/** Comments of others on a draft that wait for those who word it. */
+/** Lists unanswered comments on draft minutes as pending actions for their editors. */
 @Component
 class CommentsAwaited implements AwaitedActs {
 

@@ -4,7 +4,7 @@ import java.util.List;
 import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
-/** Drafts whose day for comments has passed, so that they wait for their approval; for whoever tells of it. */
+/** Finds the draft minutes whose comment period has ended and that now await approval, for notifications. */
 @Component
 public class CommentsOver {
 

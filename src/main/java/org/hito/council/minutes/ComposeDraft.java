@@ -17,7 +17,10 @@ import org.hito.platform.CommunityCalendar;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Puts the words of chair and secretary into the record. They stand in both languages as they were typed. */
+/**
+ * Merges the text written by the chair and secretary into the generated minutes. Their text appears untranslated in both
+ * languages.
+ */
 @Component
 class ComposeDraft {
 
@@ -33,7 +36,7 @@ class ComposeDraft {
         this.calendar = calendar;
     }
 
-    /** @param points in the order in which the minutes tell them */
+    /** @param points in their order in the minutes */
     CanonicalText.Both compose(CanonicalText.Both record, List<DraftPoint> points, List<AgreedTask> tasks) {
         Map<UUID, String> names = names(tasks);
         Set<DraftPoint> renamed = points.stream()
@@ -44,7 +47,7 @@ class ComposeDraft {
                 compose(record.en(), points, renamed, tasks, new Wording(texts, Locale.ENGLISH, calendar, names)));
     }
 
-    /** What the record calls the point. */
+    /** Returns the generated title of an agenda item. */
     String title(CanonicalText.Both record, int number) {
         DraftWords words = new DraftWords(texts, OF_RECORD);
         return number == DraftPoint.BESIDE
@@ -59,7 +62,7 @@ class ComposeDraft {
         return new DraftWords(texts, language).beside(title);
     }
 
-    /** What the record says of the point, in the words of the minutes. */
+    /** Returns the generated parts about an agenda item. */
     List<Part> of(MinutesText record, int number) {
         return record.parts().stream()
                 .filter(it -> Objects.equals(it.point(), number))
@@ -135,7 +138,7 @@ class ComposeDraft {
             parts.set(0, record.get(0).called(words.heading(point.number(), wording.title())));
         }
         if (!discussed.isEmpty()) {
-            // After the question and before what became of it.
+            // After the question and before its outcome.
             parts.add(1, new Part(3, words.say("discussed"), List.of(), discussed, null, point.number()));
         }
         parts.addAll(recommendations);

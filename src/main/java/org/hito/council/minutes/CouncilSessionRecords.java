@@ -179,7 +179,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                         List.of("agendaApproved"),
                         Match.COPY,
                         "agenda_approved AS \"agendaApproved\""),
-                // who was there when, once it is over
+                // attendance with times, once the session has closed
                 new Comparison(
                                 SESSION,
                                 Set.of(CLOSED, CORRECTED),
@@ -198,7 +198,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                                         CouncilSessionRecords::came),
                                 (event, roll) -> roll instanceof List<?> seats ? inOrder(seats, CAME) : roll)
                         .since(ROLL),
-                // what each point was about and became, once it is over
+                // the matter and status of each agenda item, once the session has closed
                 new Comparison(
                                 SESSION,
                                 Set.of(CLOSED),
@@ -258,13 +258,13 @@ class CouncilSessionRecords implements RecordDeclaration {
                                 List.of(GROUNDS),
                                 Match.COPY,
                                 sessions(GROUNDS),
-                                // one that was held has none
+                                // a session that took place has no cancellation reason
                                 (event, grounds) ->
                                         event.equals(CLOSED) ? NOTHING : Reading.unlessErased(event, grounds))
                         .since(GROUNDS)
                         .alwaysEntered(),
                 kind(Set.of(CLOSED, CANCELLED), List.of(AUTHOR), Match.COPY, "ended_by AS actor"),
-                // a point that was left as the session ended has no grounds of its own
+                // an agenda item left over when the session ended has no reason of its own
                 new Comparison(
                                 SESSION,
                                 Set.of("council.point-left-out"),
@@ -280,7 +280,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                                 Reading::unlessErased)
                         .since(GROUNDS)
                         .alwaysEntered(),
-                // of one that was not taken up yet the table says that nobody was there
+                // for an agenda item not yet taken up, the table stores zero attendees
                 new Comparison(
                                 SESSION,
                                 Set.of(
@@ -300,7 +300,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                                 (event, value) -> value == null ? NOTHING : "0".equals(value.toString()) ? null : value)
                         .since(POINT.toArray(String[]::new))
                         .alwaysEntered(),
-                // a hand is another seat's where the one that voted so shows none
+                // if the seat that voted has no row in the show of hands, the hand was recorded for another seat
                 new Comparison(
                                 SESSION,
                                 Set.of("council.ballot-by-hand", "council.choice-by-hand"),
@@ -319,7 +319,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                                         """),
                                 Reading.named("seat"))
                         .since(HAND_OF),
-                // one who showed none, or voted before, has no such entry
+                // a member who showed no hand, or voted earlier, has no such entry
                 new Comparison(
                                 SESSION,
                                 Set.of("council.ballot-by-hand"),
@@ -348,7 +348,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                 moment(Set.of(CLOSED, CANCELLED), "endedAt", "ended"));
     }
 
-    /** Of everybody who was expected, the parts that stay as they are. */
+    /** Reads the seat, position and substitute of each expected attendee; these do not change. */
     private static final class Positions implements Reading {
 
         @Override
@@ -366,7 +366,7 @@ class CouncilSessionRecords implements RecordDeclaration {
         }
     }
 
-    /** Moments as entries tell them. */
+    /** Converts the roll's timestamps to the format of audit entries. */
     private static void came(Map<String, @Nullable Object> session) {
         if (session.get(ROLL) instanceof List<?> roll) {
             session.put(
@@ -394,7 +394,7 @@ class CouncilSessionRecords implements RecordDeclaration {
                 .toList();
     }
 
-    /** Entries have the points in the order in which they stood, which may be another one. */
+    /** Sorts agenda items by number; audit entries list them in agenda order, which may differ. */
     private static List<Object> byNumber(List<?> agenda) {
         return agenda.stream()
                 .map(it -> it instanceof Map<?, ?> point

@@ -3,10 +3,10 @@ package org.hito.council.minutes;
 import java.time.Instant;
 import java.util.UUID;
 
-/** What a member says about a point of a draft. */
+/** A member's comment on an agenda item in draft minutes. */
 public record DraftComment(UUID point, UUID by, String text, Instant at) {
 
-    /** Those who word the point have been at it since. */
+    /** Whether the agenda item's text has been edited since this comment. */
     public boolean answered(DraftPoint about) {
         return about.wording() != null && !about.wording().at().isBefore(at);
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** A draft as its editors have it before them: what the record says, and their words in it. */
+/** Reads and updates draft minutes: the generated text, the editors' text, the comment period and the comments. */
 @Component
 public class DraftDesk {
 
@@ -83,17 +83,17 @@ public class DraftDesk {
         return open(minutes) ? sharing(minutes).map(Sharing::until) : Optional.empty();
     }
 
-    /** In the order of the minutes, which the acting person sees. */
+    /** Returns the agenda items in their order in the minutes. The caller has checked that the user may see the minutes. */
     public List<DraftPoint> points(Minutes minutes) {
         return table.points(minutes.id());
     }
 
-    /** Until when members comment on it, if they are asked to. */
+    /** Returns the comment period, if the draft was shared. */
     public Optional<Sharing> sharing(Minutes minutes) {
         return comments.sharing(minutes.id());
     }
 
-    /** Comments on it are still asked for, which ends as soon as the body votes on it. */
+    /** Whether comments are still accepted. They close as soon as the body starts to vote on the draft. */
     public boolean open(Minutes minutes) {
         return minutes.status() == MinutesStatus.DRAFT
                 && sharing(minutes).filter(it -> !calendar.past(it.until())).isPresent()
@@ -101,10 +101,10 @@ public class DraftDesk {
     }
 
     /**
-     * Leave to approve a draft as far as members have a say in it: the day until which they comment is over, and each comment was
-     * attended to.
+     * Permission to approve a draft as far as comments are concerned: the comment period is over and every comment is
+     * answered.
      *
-     * @param meeting the body does it at a session, where whoever comments is heard: the last day is enough
+     * @param meeting the body approves at a session, where members can still speak, so the period's last day is early enough
      */
     public Permission heard(Minutes minutes, boolean meeting) {
         return Permission.granted()
@@ -116,30 +116,30 @@ public class DraftDesk {
                 .unless(comments.waiting(minutes.id()), () -> new StateMoved("problem.minutes-unattended"));
     }
 
-    /** What members said about its points, the first one first. */
+    /** Returns the members' comments, oldest first. */
     public List<DraftComment> comments(UUID minutes) {
         access.visible(minutes);
         return comments.comments(minutes);
     }
 
-    /** As minutes call the point now. */
+    /** Returns the current title of an agenda item in the minutes. */
     public String title(DraftPoint point) {
         return point.wording() == null
                 ? compose.title(record(point.minutes()), point.number())
                 : point.wording().title();
     }
 
-    /** The same for a reader of that language: a title that was only proposed is said in it. */
+    /** Returns the title in this language; a generated title is translated. */
     public String called(DraftPoint point, Locale language) {
         return point.beside() ? compose.beside(title(point), language) : titles.say(title(point), language);
     }
 
-    /** What was typed over a title as it was shown, in whatever language that was. */
+    /** Returns the title to store: the stored one if the user left the displayed translation unchanged, otherwise the input. */
     String typed(DraftPoint point, String title) {
         return title.equals(called(point, LocaleContextHolder.getLocale())) ? title(point) : title;
     }
 
-    /** What the record says of a point, which nobody words. */
+    /** Returns the generated, read-only parts about an agenda item. */
     public List<Part> recorded(DraftPoint point, String language) {
         CanonicalText.Both record = record(point.minutes());
         return compose.of(language.equals("en") ? record.en() : record.es(), point.number());
@@ -151,7 +151,7 @@ public class DraftDesk {
         follow(minutes, RewordMinutes.Change.REDRAFTED, Map.of());
     }
 
-    /** The text follows its words. */
+    /** Rebuilds the text of the minutes after an edit. */
     void follow(Minutes minutes, RewordMinutes.Change change, Map<String, @Nullable Object> told) {
         reword.execute(
                 minutes,

@@ -24,7 +24,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Writes the minutes of a session when it closes, in the transaction that closes it: no session without, no number lost. */
+/**
+ * Generates the minutes of a session in the transaction that closes it, so that no session lacks minutes and no number is
+ * skipped.
+ */
 @Component
 public class DraftMinutes {
 
@@ -119,7 +122,7 @@ public class DraftMinutes {
         return new SessionMinutes(sources, new Wording(texts, language, calendar, sources.names())).write(number);
     }
 
-    /** Who sat in the chair; where nobody did, whoever holds it. */
+    /** Returns the person who presided or, if nobody did, the holder of the chair. */
     private UUID presided(Session session) {
         return session.seats().stream()
                 .filter(it -> it.position() == Position.CHAIR)

@@ -5,21 +5,21 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A point of the agenda in a draft.
+ * An agenda item in draft minutes.
  *
- * @param number on the agenda, which it keeps; {@link #BESIDE} is what was said outside of its points
- * @param place in the order of the minutes, from 1
- * @param wording the last one, or null while nobody has worded it
+ * @param number its fixed number on the agenda; {@link #BESIDE} is other business outside the agenda
+ * @param place its position in the minutes, from 1
+ * @param wording the latest edit, or null if there is none
  */
 public record DraftPoint(UUID id, UUID minutes, int number, int place, @Nullable Wording wording) {
 
     static final int BESIDE = 0;
 
     /**
-     * What somebody wrote.
+     * One version of the text written for an agenda item.
      *
-     * @param title as minutes call the point
-     * @param discussed empty where nothing is told
+     * @param title the title in the minutes
+     * @param discussed the summary of the discussion; may be empty
      * @param recommendations of an advisory council, one per line
      */
     public record Wording(
@@ -29,7 +29,7 @@ public record DraftPoint(UUID id, UUID minutes, int number, int place, @Nullable
         return wording == null ? null : wording.id();
     }
 
-    /** Somebody gave it another title than the record. */
+    /** Whether an editor changed the generated title. */
     boolean isRenamed(String recorded) {
         return wording != null && !wording.title().equals(recorded);
     }

@@ -12,7 +12,7 @@ import org.hito.council.session.SessionSeat;
 import org.hito.council.session.Stay;
 import org.springframework.stereotype.Component;
 
-/** Whose comments a draft asks for: whoever was at the session, and whoever holds a seat of the body today. */
+/** Finds the people who are asked to comment on draft minutes: the session's attendees and the body's current members. */
 @Component
 public class DraftReaders {
 

@@ -3,5 +3,5 @@ package org.hito.council.minutes;
 import java.time.LocalDate;
 import java.util.UUID;
 
-/** Members are asked for their comments on a draft. Published in the transaction that shares it. */
+/** Event: members are asked to comment on draft minutes. Published in the transaction that shares the draft. */
 public record DraftShared(UUID minutes, LocalDate until) {}

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads and writes the words of drafts. Whoever writes has locked the minutes. */
+/** Reads and writes the text of draft minutes. Writers must have locked the minutes. */
 @Component
 class DraftTable {
 
@@ -39,7 +39,7 @@ class DraftTable {
         }
     }
 
-    /** Minutes that were drafted before there were words in them have none. */
+    /** Whether the minutes have an editable draft; those from before that feature have none. */
     boolean has(UUID minutes) {
         return jdbc.sql("SELECT EXISTS (SELECT 1 FROM council_draft WHERE minutes = ?)")
                 .param(minutes)
@@ -47,7 +47,7 @@ class DraftTable {
                 .single();
     }
 
-    /** The text as it was drafted. */
+    /** Returns the generated text. */
     String record(UUID minutes) {
         return jdbc.sql("SELECT record FROM council_draft WHERE minutes = ?")
                 .param(minutes)
@@ -55,7 +55,7 @@ class DraftTable {
                 .single();
     }
 
-    /** In the order of the minutes. */
+    /** Returns the agenda items in their order in the minutes. */
     List<DraftPoint> points(UUID minutes) {
         return jdbc.sql(POINTS + " WHERE p.minutes = ? ORDER BY p.place")
                 .param(minutes)
@@ -77,7 +77,7 @@ class DraftTable {
                 .optional();
     }
 
-    /** Ids of all wordings of a point, the last one first. */
+    /** Returns the ids of all versions of an agenda item's text, newest first. */
     List<UUID> wordings(UUID point) {
         return jdbc.sql("SELECT id FROM council_draft_wording WHERE point = ? ORDER BY ordinal DESC")
                 .param(point)

@@ -6,7 +6,7 @@ import org.hito.audit.Trail;
 import org.hito.audit.TrailEntry;
 import org.springframework.stereotype.Component;
 
-/** What the trail keeps of a draft beside its text. */
+/** Writes the audit entries for sharing and commenting on draft minutes. */
 @Component
 class DraftTrail {
 

@@ -3,7 +3,7 @@ package org.hito.council.minutes;
 import java.util.Locale;
 import org.springframework.context.MessageSource;
 
-/** What is said around the words of chair and secretary, in one language. */
+/** The headings and labels around the editors' text in minutes, in one language. */
 record DraftWords(MessageSource texts, Locale language) {
 
     private static final Locale OF_RECORD = Locale.forLanguageTag("es");
@@ -16,7 +16,7 @@ record DraftWords(MessageSource texts, Locale language) {
         return texts.getMessage("council.minutes.point", new Object[] {Integer.toString(number), title}, language);
     }
 
-    /** The proposed title is said in each language, another one stands as it was typed. */
+    /** Returns the title of other business. The default title is translated; a custom one is left as typed. */
     String beside(String title) {
         return title.equals(texts.getMessage("council.draft.beside", null, OF_RECORD)) ? say("beside") : title;
     }

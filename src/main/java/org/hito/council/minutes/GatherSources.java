@@ -34,7 +34,7 @@ import org.hito.initiative.Initiatives;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Gathers what minutes are written from, once the session is closed. */
+/** Loads the data from which the minutes of a closed session are generated. */
 @Component
 class GatherSources {
 

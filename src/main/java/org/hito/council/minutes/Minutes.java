@@ -9,20 +9,20 @@ import org.hito.identity.IdentityCheck;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Minutes as they stand.
+ * The numbered minutes of a session or written vote, with their approval and signatures.
  *
- * @param number consecutive in the body
- * @param session the session that they tell of, or null
- * @param round the vote in writing that they tell of, or null
- * @param corrects the minutes that these ones correct, or null
+ * @param number consecutive within the body
+ * @param session the session that they record, or null
+ * @param round the written vote that they record, or null
+ * @param corrects the minutes that these correct, or null
  * @param chair who presided, and signs
- * @param secretary who kept the session, and signs
+ * @param secretary who took the minutes, and signs
  * @param about when the session began, or when the correction was written
- * @param spanish the record
- * @param english its copy
+ * @param spanish the official text
+ * @param english its translation
  * @param digest SHA-256 (hex) of the canonical JSON (RFC 8785) of the Spanish text
  * @param signatures in the order in which they were given
- * @param checkpoint the last signed checkpoint of the trail when the second signature was given, or null
+ * @param checkpoint the audit log's latest signed checkpoint at the second signature, or null
  */
 public record Minutes(
         UUID id,
@@ -49,8 +49,8 @@ public record Minutes(
     public record Link(UUID id, int number) {}
 
     /**
-     * @param by who presided, or the chair of the body where the body approved them itself
-     * @param round the vote with which it did, or null
+     * @param by who presided, or the body's chair if the body approved them by a vote
+     * @param round that vote, or null
      */
     public record Approval(UUID by, Instant at, @Nullable UUID round) {}
 

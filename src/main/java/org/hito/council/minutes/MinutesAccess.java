@@ -21,9 +21,9 @@ import org.hito.platform.past.Past;
 import org.springframework.stereotype.Component;
 
 /**
- * Minutes are read by the members of their body, whoever was at the session, secretaries of what it decides, those who sign them and
- * auditors; for anybody else they do not exist. They are the record of the body, whole for each of its members, those recused from a
- * point included. {@link VotingLogAccess} restricts the annex for them.
+ * Decides who may read and sign minutes. Readers are the body's members, the session's attendees, the secretaries of the
+ * initiatives that the body decides on, the signers and auditors; anyone else gets "not found". Every member reads the whole
+ * text, including members recused from an agenda item; {@link VotingLogAccess} restricts the annex for those.
  */
 @Component
 public class MinutesAccess {
@@ -61,7 +61,7 @@ public class MinutesAccess {
         return table.find(id).orElseThrow(MinutesAccess::unknown);
     }
 
-    /** The same with its row locked. */
+    /** Locks and returns the minutes if the current user may see them. */
     public Minutes lock(UUID id) {
         return seen(table.lock(id));
     }
@@ -73,7 +73,7 @@ public class MinutesAccess {
         throw unknown();
     }
 
-    /** Whoever was a member at a session reads its minutes, whoever holds the seat today. */
+    /** A person who was a member at the time of a session may read its minutes, even if the seat has a new holder. */
     boolean sees(Minutes minutes) {
         PersonView person = people.current();
         return person.has(Role.AUDITOR)
@@ -101,7 +101,7 @@ public class MinutesAccess {
     }
 
     /**
-     * Whoever presided or took the minutes signs, even after losing the seat or the role. A deactivated secretary is
+     * The person who presided or took the minutes signs, even after losing the seat or the role. A deactivated secretary is
      * replaced by any other secretary. Nobody signs twice.
      */
     private boolean signs(Minutes minutes, PersonView person, SignsAs as) {

@@ -6,11 +6,11 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What has to happen before a session can vote on its minutes, told long before; for pages as {@code @minutesAhead}. */
+/** Explains in advance what must happen before a session can vote on minutes. Templates use it as {@code @minutesAhead}. */
 @Component("minutesAhead")
 public class MinutesAhead {
 
-    /** @param path the draft with its comments */
+    /** @param path the URL of the draft with its comments */
     public record Awaited(String sentence, String path) {}
 
     private final MinutesPoints points;
@@ -25,7 +25,7 @@ public class MinutesAhead {
         this.texts = texts;
     }
 
-    /** Null for items that ask for something else, and for minutes that can be voted on. */
+    /** Returns null if the matter is not about minutes, or if they are ready for a vote. */
     public @Nullable Awaited of(UUID item) {
         return points.minutes(item)
                 .flatMap(minutes::find)

@@ -5,7 +5,7 @@ import java.util.UUID;
 import org.hito.council.item.PlainAnswers;
 import org.springframework.stereotype.Component;
 
-/** Minutes say what happened, or they are corrected: nobody rejects them or approves them on a condition. */
+/** Limits a vote on minutes to approving, returning or abstaining. Minutes cannot be rejected or approved with conditions. */
 @Component
 class MinutesAnswers implements PlainAnswers {
 

@@ -2,5 +2,5 @@ package org.hito.council.minutes;
 
 import java.util.UUID;
 
-/** Minutes wait for the signatures of chair and secretary. */
+/** Event: minutes were approved and now await the signatures of the chair and secretary. */
 public record MinutesApproved(UUID minutes, UUID body) {}

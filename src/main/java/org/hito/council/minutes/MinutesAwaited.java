@@ -10,7 +10,7 @@ import org.hito.workflow.task.AwaitedActs;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Minutes that wait for the acting person to approve or to sign them. */
+/** Lists the minutes that the current user has to approve or sign, as pending actions. */
 @Component
 class MinutesAwaited implements AwaitedActs {
 

@@ -2,7 +2,7 @@ package org.hito.council.minutes;
 
 import org.hito.document.FileChanged;
 
-/** The paper is no longer the one that was signed, so it is handed to nobody as minutes. */
+/** Thrown when the stored PDF of signed minutes differs from the one that was signed; it is then not served. */
 public class MinutesChanged extends FileChanged {
 
     MinutesChanged(Minutes minutes) {

@@ -9,11 +9,11 @@ import org.hito.council.minutes.MinutesText.Fact;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What stands below the text of minutes, in one language.
+ * The block below the text of minutes, in one language: status, signatures and hashes.
  *
- * @param standing how they stand, in a sentence
- * @param signatures one for each part that signs, given or awaited
- * @param proofs digests and numbers by which anybody can check that nothing was changed
+ * @param standing the status, as a sentence
+ * @param signatures one per signer, given or awaited
+ * @param proofs hashes and numbers with which anyone can check that nothing was changed
  */
 public record MinutesClosing(String standing, List<Signed> signatures, List<Fact> proofs) {
 
@@ -23,8 +23,8 @@ public record MinutesClosing(String standing, List<Signed> signatures, List<Fact
     }
 
     /**
-     * @param as Chair, Secretary
-     * @param note what was declared and when, or that it is awaited
+     * @param as Chair or Secretary
+     * @param note the signer's statement and its time, or that the signature is awaited
      */
     public record Signed(String as, String name, String note, boolean given) {}
 

@@ -13,8 +13,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * What follows when a body has voted on minutes. Plainly approved, they stand; with anything to change, conditions included, they go
- * back to those who word them, since approved words no longer change.
+ * Applies a body's vote on minutes. A plain approval approves them. Any requested change, including a condition, sends them
+ * back to their editors, because approved text cannot change.
  */
 @Component
 public class MinutesDecided {
@@ -55,7 +55,7 @@ public class MinutesDecided {
                 .forEach(it -> remarks.take(minutes, it.person(), String.valueOf(it.grounds()), it.castAt()));
     }
 
-    /** Whoever presided was faster than the next session: nothing is left to ask. */
+    /** Closes the pending matter if the chair approved the minutes before the next session. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(MinutesApproved event) {

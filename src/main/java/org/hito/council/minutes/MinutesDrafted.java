@@ -2,5 +2,5 @@ package org.hito.council.minutes;
 
 import java.util.UUID;
 
-/** Minutes were written and wait for the chair to approve them. */
+/** Event: minutes were drafted and await the chair's approval. */
 public record MinutesDrafted(UUID minutes, UUID body) {}

@@ -27,7 +27,7 @@ import org.springframework.stereotype.Component;
 @Component("minutesExtracts")
 public class MinutesExtracts {
 
-    /** The date and the place. The notice follows them, and may mention other matters. */
+    /** The date and the place. The invitation follows them, and may mention other matters. */
     private static final int HEADER_FACTS = 2;
 
     private record Point(int number, UUID item, UUID initiative) {}

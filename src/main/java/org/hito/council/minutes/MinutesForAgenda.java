@@ -85,7 +85,7 @@ class MinutesForAgenda implements LastMinutes {
         return asked;
     }
 
-    /** Only at a session: in writing whoever presided approves them. */
+    /** Submits the minutes as a matter for a session only; outside a session, the person who presided approves them. */
     private UUID ask(Minutes drafted, UUID secretary) {
         Item item = openItem.added(new Question(
                         drafted.body(),

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Minutes that the acting person sees. */
+/** Lists and loads the minutes that the current user may see. */
 @Component
 public class MinutesList implements MinutesOfSession {
 
@@ -40,7 +40,7 @@ public class MinutesList implements MinutesOfSession {
         this.logs = logs;
     }
 
-    /** What is asked for: nulls leave a side open. */
+    /** A null component does not filter. */
     public record Filter(@Nullable UUID body, @Nullable UUID session, @Nullable MinutesStatus status) {}
 
     @Override
@@ -104,12 +104,12 @@ public class MinutesList implements MinutesOfSession {
                 .toList();
     }
 
-    /** The minutes as they stand; for whoever tells their signers of them. */
+    /** Loads minutes without an access check, for notifying their signers. */
     public Optional<Minutes> find(UUID id) {
         return table.find(id);
     }
 
-    /** The minutes, if the acting person sees them. */
+    /** Returns the minutes if the current user may see them. */
     public Minutes visible(UUID id) {
         return minutesAccess.visible(id);
     }

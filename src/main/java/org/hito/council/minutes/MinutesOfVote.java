@@ -9,11 +9,14 @@ import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Where the minutes of a vote in writing are, or can be had; for its page as {@code @minutesOfVote}. */
+/**
+ * Gives the page of a written vote a link to its minutes, or to the command that generates them. Templates use it as
+ * {@code @minutesOfVote}.
+ */
 @Component("minutesOfVote")
 public class MinutesOfVote {
 
-    /** @param number of the minutes, or null where the reader can have them written */
+    /** @param number of the minutes, or null if the user can have them generated */
     public record Told(@Nullable Integer number, String path) {}
 
     private final MinutesTable table;
@@ -30,7 +33,7 @@ public class MinutesOfVote {
         this.commands = commands;
     }
 
-    /** How many votes in writing of that body the reader can have minutes written of; none on an earlier day, where nobody writes. */
+    /** Counts the body's written votes for which the user can have minutes generated. Returns 0 when a past date is shown. */
     public long untold(UUID body) {
         if (PastMoment.read() != null) {
             return 0;
@@ -40,7 +43,7 @@ public class MinutesOfVote {
                 .count();
     }
 
-    /** Null for whoever neither reads them nor could ask for them. */
+    /** Returns null if the user may neither read nor request the minutes. */
     public @Nullable Told of(UUID id) {
         Optional<Minutes> written = table.ofRound(id);
         if (written.isPresent()) {

@@ -6,7 +6,7 @@ import org.hito.platform.StateMoved;
 import org.hito.platform.web.Moments;
 import org.springframework.stereotype.Component;
 
-/** Minutes on an agenda belong to the body: nobody else approves them, and what it votes on stays as it reads it. */
+/** Protects minutes that are on an agenda: only the body may approve them, and their text is frozen while it votes. */
 @Component
 class MinutesOnAgenda {
 

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Minutes on paper: a draft as it stands now, signed ones as they were printed with the second signature. */
+/**
+ * Produces the PDF of minutes. Drafts are printed from their current text; signed minutes use the PDF stored at the second
+ * signature.
+ */
 @Component
 public class MinutesPaper {
 
@@ -62,7 +65,7 @@ public class MinutesPaper {
         this.logs = logs;
     }
 
-    /** For whoever sees the minutes; {@link MinutesChanged} if signed ones are no longer what was signed. */
+    /** Returns the PDF; the caller checks access. Throws {@link MinutesChanged} if the stored PDF differs from the signed one. */
     public byte[] of(Minutes minutes, String language) {
         Optional<byte[]> paper = table.paper(minutes.id(), language);
         if (paper.isPresent() && !signed.intact(minutes, language, paper.get())) {
@@ -143,17 +146,17 @@ public class MinutesPaper {
         return !differences.on("/minutes/" + minutes.id()).isEmpty();
     }
 
-    /** The same, changed or not: for a proof, whose reader holds it against the trail. */
+    /** Returns the PDF without the integrity check, for a proof, whose reader compares it with the audit log. */
     public byte[] asItLies(Minutes minutes, String language) {
         return table.paper(minutes.id(), language).orElseGet(() -> print(minutes, null, language));
     }
 
-    /** Hash of the entry of the trail that holds the digest of the text. */
+    /** Returns the hash of the audit entry that contains the digest of the text. */
     public @Nullable String entryHash(Minutes minutes) {
         return proofs.entryHash(minutes);
     }
 
-    /** Made for the occasion, so that it covers the entries of these minutes. */
+    /** Creates a new checkpoint, so that it covers the audit entries of these minutes. */
     String checkpoint(Minutes minutes) {
         return proofs.checkpoint(minutes);
     }
@@ -195,7 +198,7 @@ public class MinutesPaper {
                 true));
     }
 
-    /** What stands below the text: approval, signatures and what proves them. */
+    /** Returns the block below the text: approval, signatures and hashes. */
     public MinutesClosing closing(Minutes minutes, Locale language) {
         return closing(minutes, minutes.checkpoint(), language);
     }

@@ -11,11 +11,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Which items ask a body to approve which minutes. */
+/** Links minutes to the matters that ask a body to approve them. */
 @Component
 class MinutesPoints {
 
-    /** @param voting the session has come to the point */
+    /** @param voting the session has reached this agenda item */
     record Ahead(Instant planned, boolean voting) {}
 
     private static final Rows<Ahead> AHEAD = Rows.of(Ahead.class);
@@ -40,7 +40,7 @@ class MinutesPoints {
                 .update();
     }
 
-    /** What the item asks to approve, as long as nothing is decided. */
+    /** Returns the minutes that an undecided matter asks to approve. */
     Optional<UUID> minutes(UUID item) {
         return jdbc.sql("SELECT minutes FROM council_minutes_point WHERE item = ? AND open")
                 .param(item)
@@ -48,7 +48,7 @@ class MinutesPoints {
                 .optional();
     }
 
-    /** The item that asks to approve these minutes and is not decided. */
+    /** Returns the undecided matter that asks to approve these minutes. */
     Optional<UUID> item(UUID minutes) {
         return jdbc.sql("SELECT item FROM council_minutes_point WHERE minutes = ? AND open")
                 .param(minutes)

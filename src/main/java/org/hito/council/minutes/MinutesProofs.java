@@ -8,7 +8,7 @@ import org.hito.audit.HistoryEntry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Where the trail keeps minutes, for whoever wants to check them. */
+/** Finds the audit entry and checkpoint with which minutes can be verified. */
 @Component
 class MinutesProofs {
 
@@ -20,7 +20,7 @@ class MinutesProofs {
         this.checkpoints = checkpoints;
     }
 
-    /** Hash of the entry that holds the digest of the text; null within the transaction that writes it. */
+    /** Returns the hash of the audit entry that contains the digest of the text; null within the transaction that writes it. */
     @Nullable
     String entryHash(Minutes minutes) {
         AuditStream stream = AuditStream.body(minutes.body());
@@ -33,7 +33,10 @@ class MinutesProofs {
                 .orElse(null);
     }
 
-    /** A signed checkpoint that names the history in which these minutes are on record, in words that can be compared. */
+    /**
+     * Returns the number, time and hash of a signed checkpoint that covers the body's audit stream, as text that a reader
+     * can compare.
+     */
     String checkpoint(Minutes minutes) {
         Checkpoints.Checkpoint made = checkpoints.naming(AuditStream.body(minutes.body()));
         return "%d · %s · %s".formatted(made.number(), made.at(), made.hash());

@@ -134,7 +134,7 @@ class MinutesRecords implements RecordDeclaration {
                                         """),
                                 Comparison.Reading::unlessErased)
                         .since("recommendations"),
-                // they are drafted once, whatever their words become
+                // minutes are drafted only once, however their text changes later
                 new Comparison(
                                 MINUTES,
                                 Set.of(MinutesTrail.DRAFTED),
@@ -160,7 +160,7 @@ class MinutesRecords implements RecordDeclaration {
                         List.of(MINUTES),
                         List.of(STATUS),
                         LAST,
-                        // nobody approves a draft that stays one
+                        // an approval time on a row that is still a draft shows up as a difference
                         of(
                                 """
                                 SELECT id AS minutes, body, CASE WHEN status = 'DRAFT' AND approved_at IS NOT NULL THEN 'APPROVED' ELSE status END AS status
@@ -236,7 +236,7 @@ class MinutesRecords implements RecordDeclaration {
         Map<?, ?> text = minutes.get("text") instanceof Map<?, ?> read ? read : Map.of();
         String digest = digest(text.get("es"));
         Object beside = minutes.get("beside");
-        // what stands beside the words is told where it is another one
+        // the stored digest is appended if it differs from the computed one
         minutes.put("digest", digest.equals(beside) ? digest : digest + " " + beside);
         minutes.put("digestOfCopy", digest(text.get("en")));
     }

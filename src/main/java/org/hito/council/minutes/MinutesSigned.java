@@ -2,5 +2,5 @@ package org.hito.council.minutes;
 
 import java.util.UUID;
 
-/** Minutes have both signatures. */
+/** Event: the chair and the secretary have both signed the minutes. */
 public record MinutesSigned(UUID minutes, UUID body) {}

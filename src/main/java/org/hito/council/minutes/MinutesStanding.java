@@ -5,9 +5,9 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What the acting person is to minutes, read once for all that may be done with them.
+ * The roles in which the current user signs minutes, loaded once for all permission checks.
  *
- * @param signs the parts in which the person signs them
+ * @param signs chair, secretary, or neither
  */
 public record MinutesStanding(UUID person, Set<SignsAs> signs) {
 
@@ -15,7 +15,7 @@ public record MinutesStanding(UUID person, Set<SignsAs> signs) {
         return signs.contains(as);
     }
 
-    /** The part in which the person still signs; nobody does in two. */
+    /** Returns the role in which the user has yet to sign; nobody signs in both. */
     Optional<SignsAs> awaited(Minutes minutes) {
         return minutes.signedBy(person)
                 ? Optional.empty()

@@ -3,8 +3,8 @@ package org.hito.council.minutes;
 /** State of minutes; it only moves forward. */
 public enum MinutesStatus {
     DRAFT,
-    /** The chair found that they say what happened. */
+    /** Approved as accurate by the chair. */
     APPROVED,
-    /** By chair and secretary; nothing about them changes any more. */
+    /** Signed by the chair and the secretary; the minutes can no longer change. */
     SIGNED
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads and writes minutes. Those that are to change are locked first. */
+/** Reads and writes minutes. Lock them before changing them. */
 @Component
 class MinutesTable {
 
@@ -30,7 +30,10 @@ class MinutesTable {
             LEFT JOIN council_minutes_point p ON p.minutes = m.id AND p.round IS NOT NULL
             """;
 
-    /** The session of {@code council_minutes m} fell into a tenure of {@code :person}, attended or missed, or they sat at it for a member. */
+    /**
+     * True if {@code :person} held a seat at the time of the session of {@code council_minutes m}, present or not, or
+     * attended for a member.
+     */
     static final String OF_TENURE =
             """
             EXISTS (SELECT 1 FROM council_session_seat t
@@ -53,7 +56,7 @@ class MinutesTable {
                 .single();
     }
 
-    /** The next number of the body; whoever asks at the same moment waits until this transaction has ended. */
+    /** Returns the body's next number. Concurrent callers wait until this transaction ends. */
     int nextNumber(UUID body) {
         return jdbc.sql(
                         """
@@ -123,7 +126,7 @@ class MinutesTable {
                 .update();
     }
 
-    /** From here on nothing about them changes. */
+    /** Stores the PDFs and marks the minutes as signed; they cannot change afterwards. */
     void close(UUID id, String checkpoint, Map<String, byte[]> papers) {
         papers.forEach((language, paper) -> jdbc.sql(
                         "INSERT INTO council_minutes_file (minutes, language, content) VALUES (?, ?, ?)")
@@ -146,7 +149,7 @@ class MinutesTable {
         return all(List.of(id)).stream().findFirst();
     }
 
-    /** Those of a vote in writing, without what corrects them. */
+    /** Returns the original minutes of a written vote, not their corrections. */
     Optional<Minutes> ofRound(UUID round) {
         return jdbc.sql("SELECT id FROM council_minutes WHERE round = ? AND corrects IS NULL")
                 .param(round)
@@ -155,7 +158,7 @@ class MinutesTable {
                 .flatMap(this::find);
     }
 
-    @SuppressWarnings("ReturnValueIgnored") // the row is to be there and locked; what it holds is read next
+    @SuppressWarnings("ReturnValueIgnored") // only checks and locks the row; it is read next
     Minutes lock(UUID id) {
         jdbc.sql("SELECT id FROM council_minutes WHERE id = ? FOR UPDATE")
                 .param(id)

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The words of minutes in one language, as page and paper print them.
+ * The text of minutes in one language, for the page and the PDF.
  *
  * @param title with the number
  * @param body name of the body
@@ -30,7 +30,7 @@ public record MinutesText(
      * A part of the text: its facts, then its sentences, then its table.
      *
      * @param level 2, or 3 below a part of level 2
-     * @param point number on the agenda of what it tells of, or null
+     * @param point the number of the agenda item that it is about, or null
      * @param section marks a part that drafts and extracts treat specially; otherwise null
      */
     public record Part(
@@ -64,7 +64,7 @@ public record MinutesText(
             return new Part(level, heading, facts, sentences, table, number);
         }
 
-        /** The same under another heading. */
+        /** Returns a copy with another heading. */
         public Part called(String other) {
             return new Part(level, other, facts, sentences, table, point, section);
         }
@@ -83,7 +83,7 @@ public record MinutesText(
 
     public record Fact(String label, String value) {}
 
-    /** @param rows the first cell of each names it */
+    /** @param rows the first cell of each row is its header */
     public record Table(List<String> columns, List<List<String>> rows) {
 
         public Table {
@@ -92,7 +92,7 @@ public record MinutesText(
         }
     }
 
-    /** All its words in the order in which they are read. */
+    /** Returns all strings of the text in reading order. */
     public List<String> words() {
         List<String> words = new ArrayList<>(List.of(title, body));
         for (Part part : Stream.concat(parts.stream(), annex.stream()).toList()) {

@@ -9,14 +9,14 @@ import org.hito.platform.CurrentActor;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What the trail keeps of minutes, in the stream of their body. */
+/** Writes the audit entries of minutes, in the stream of their body. */
 @Component
 class MinutesTrail {
 
     static final String DRAFTED = "council.minutes-drafted";
     static final String APPROVED = "council.minutes-approved";
 
-    /** By the body itself. */
+    /** Approved by a vote of the body. */
     static final String CARRIED = "council.minutes-carried";
 
     static final String CLOSED = "council.minutes-closed";
@@ -30,7 +30,7 @@ class MinutesTrail {
         this.currentActor = currentActor;
     }
 
-    /** They write themselves. */
+    /** Minutes are generated, so the entry's author is the process. */
     void drafted(Minutes minutes, String digestOfCopy) {
         currentActor.asProcess(() -> {
             trail.record(of(minutes, DRAFTED)
@@ -45,14 +45,14 @@ class MinutesTrail {
         });
     }
 
-    /** Minutes of a vote in writing, which somebody asked for. */
+    /** Records that a user requested the minutes of a written vote. */
     void told(Minutes minutes, String title) {
         trail.record(of(minutes, "council.vote-told")
                 .with("round", text(minutes.round()))
                 .with("title", title));
     }
 
-    /** Additional minutes: written by the one who acts, and told with the ones that they correct. */
+    /** Records additional minutes, written by the current user, and links them to the minutes that they correct. */
     void corrected(Minutes minutes, Minutes.Link corrects, String words, String digestOfCopy) {
         trail.record(of(minutes, "council.minutes-corrected")
                 .with("corrects", corrects.id().toString())
@@ -68,7 +68,7 @@ class MinutesTrail {
                 .with("secretary", minutes.secretary().toString()));
     }
 
-    /** The draft has another text from now on. */
+    /** Records that the text of the draft changed. */
     void reworded(
             Minutes minutes,
             RewordMinutes.Change change,
@@ -105,8 +105,8 @@ class MinutesTrail {
     }
 
     /**
-     * @param checkpoint as it is printed on the paper
-     * @param spanish SHA-256 of the paper, hex
+     * @param checkpoint as it is printed in the PDF
+     * @param spanish SHA-256 of the Spanish PDF, in hex
      */
     void closed(Minutes minutes, String checkpoint, String spanish, String english) {
         trail.record(of(minutes, CLOSED)

@@ -15,7 +15,10 @@ import org.hito.identity.PersonView;
 import org.hito.initiative.Team;
 import org.springframework.stereotype.Component;
 
-/** Who can be given what was agreed: the body and those who were there, their secretary, and the teams of what was on the agenda. */
+/**
+ * Lists who can be assigned an action item: the body's members, the attendees, the secretary, and the teams of the
+ * initiatives on the agenda.
+ */
 @Component
 class PeopleOfPoint {
 
@@ -36,7 +39,7 @@ class PeopleOfPoint {
         this.bodies = bodies;
     }
 
-    /** By name; somebody who has left stays as long as the minutes name them. */
+    /** Returns them sorted by name. A person who has left is included while the minutes still name them. */
     List<PersonView> of(Minutes minutes) {
         Set<UUID> all = new HashSet<>(readers.of(minutes));
         all.add(minutes.secretary());

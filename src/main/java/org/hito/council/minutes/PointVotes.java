@@ -21,7 +21,7 @@ import org.hito.council.session.SessionSeat;
 import org.hito.council.session.ShownHand;
 import org.jspecify.annotations.Nullable;
 
-/** Writes how each seat voted on a point, in its own words, and which hands were written down. */
+/** Writes the part of the minutes that lists how each seat voted on an agenda item, with its reasons and any show of hands. */
 final class PointVotes {
 
     private final SessionSources sources;
@@ -65,7 +65,7 @@ final class PointVotes {
                         .toList());
     }
 
-    /** A secret vote that ended without a decision: nobody knows what was voted. */
+    /** Whether this is a secret vote that ended without a decision, so that its ballots were never opened. */
     static boolean unread(Round voted) {
         return voted.secret() && voted.countIsSealed();
     }
@@ -130,14 +130,14 @@ final class PointVotes {
         return ballot == null || ballot.grounds() == null ? "" : Wording.line(ballot.grounds());
     }
 
-    /** The hand that is the ballot of the seat. */
+    /** Returns the shown hand that counts as the seat's ballot. */
     private Optional<ShownHand> hand(RollSeat seat) {
         return point.hands().stream()
                 .filter(it -> it.seat().equals(seat.seat()) && it.stands(seat.counted()))
                 .findFirst();
     }
 
-    /** Who wrote down which hand, and what the member said against it. */
+    /** Lists who recorded each shown hand, and any objection by the member. */
     Optional<Part> hands(Round voted) {
         List<String> lines = point.hands().stream()
                 .map(it -> words.say(
@@ -152,7 +152,7 @@ final class PointVotes {
         return lines.isEmpty() ? Optional.empty() : Optional.of(words.part("hands", lines));
     }
 
-    /** What the hand was for; where it was for several options, its ballot tells them. */
+    /** Describes what a hand voted for; several options are read from its ballot. */
     private String said(ShownHand hand, Round voted) {
         Choice choice =
                 Objects.requireNonNull(sources.items().get(point.item())).choice();
@@ -178,7 +178,7 @@ final class PointVotes {
                 .orElse(words.say("nobody"));
     }
 
-    /** That the member voted on a device afterwards, which is the vote that counts. */
+    /** Returns a note if the member later voted on a device, which is the vote that counts. */
     private String replaced(ShownHand hand, Round voted) {
         return voted.roll().stream()
                         .filter(it -> it.seat().equals(hand.seat()))

@@ -11,7 +11,7 @@ import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Whoever has an agreed task says what became of it. */
+/** The assignee of an action item reports whether it was done. */
 @Component
 public class ReportAgreedTask {
 
@@ -27,18 +27,18 @@ public class ReportAgreedTask {
         this.clock = clock;
     }
 
-    /** Whose task it is the inbox says. */
+    /** Checks only the status; the task list checks who the assignee is. */
     Permission permission(AgreedTask task) {
         return Permission.granted()
                 .unless(task.status() != AgreedStatus.OPEN, () -> StateMoved.slip("problem.agreed-task-settled"));
     }
 
-    /** For whoever has its task. */
+    /** Loads an action item for its task, without an access check. */
     public AgreedTask ofTask(UUID id) {
         return table.get(id);
     }
 
-    /** What is to be done, for whoever has their tasks. */
+    /** Returns the texts of action items for the task list. */
     public Map<UUID, String> texts(Collection<UUID> ids) {
         return table.texts(ids);
     }

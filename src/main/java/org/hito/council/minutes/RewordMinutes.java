@@ -6,7 +6,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Gives a draft another text. The trail keeps the digest of each one, so that whoever checks the last finds it there. */
+/**
+ * Replaces the text of draft minutes and logs the new digest, so that the latest text can always be verified against the
+ * audit log.
+ */
 @Component
 public class RewordMinutes {
 
@@ -22,8 +25,8 @@ public class RewordMinutes {
 
     /**
      * @param minutes locked
-     * @param change what was done to them: one of those whose entries hold a digest
-     * @param told what the entry says of it
+     * @param change the kind of change; its audit entry contains the digest
+     * @param told further data for the audit entry
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(Minutes minutes, CanonicalText.Both text, Change change, Map<String, @Nullable Object> told) {
@@ -32,7 +35,7 @@ public class RewordMinutes {
         trail.reworded(minutes, change, told, digest, canonical.digest(text.en()));
     }
 
-    /** What is done to the text of a draft. */
+    /** The kind of change to the text of a draft. */
     public enum Change {
         WORDED("council.minutes-worded"),
         REDRAFTED("council.minutes-redrafted"),

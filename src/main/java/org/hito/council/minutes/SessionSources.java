@@ -24,22 +24,22 @@ import org.hito.council.session.Session;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that the minutes of a session are written from.
+ * The data from which the minutes of a session are generated.
  *
  * @param body with its current name and rule
- * @param items by id, those of the agenda
- * @param rounds by id, those voted at the session
+ * @param items the matters on the agenda, by id
+ * @param rounds the rounds voted at the session, by id
  * @param initiatives names by id
- * @param steps what was still possible at each moment, by round
+ * @param steps the outcomes still possible after each step, by round
  * @param conditions that the rounds set, by round
  * @param names of people by id
- * @param guests who came for one point
+ * @param guests who attended for one agenda item
  * @param excused people who sent apologies
- * @param approvals items that ask to approve minutes
- * @param phoned ballots that a member gave by phone, by round
+ * @param approvals matters that ask to approve minutes
+ * @param phoned ballots that members gave by phone, by round
  * @param members the number of filled seats from each moment of the session on
- * @param titles says what the application composed in the language of the text
- * @param own the same for how a session was convened
+ * @param titles translates generated titles into the language of the minutes
+ * @param own does the same for the generated texts of the invitation
  */
 record SessionSources(
         Session session,
@@ -58,7 +58,7 @@ record SessionSources(
         ItemTitles titles,
         OwnWords own) {
 
-    /** A vote in writing, at which nobody had to be. */
+    /** Whether this is a written vote, which has no attendance. */
     boolean written() {
         return session.seats().isEmpty();
     }
@@ -83,7 +83,7 @@ record SessionSources(
                 .toList();
     }
 
-    /** The vote of that seat, if its member gave it by phone and somebody else wrote it down. */
+    /** Returns the seat's vote if its member gave it by phone and another person recorded it. */
     Optional<PhonedVote> phoned(Round round, RollSeat seat) {
         return phoned.getOrDefault(round.id(), List.of()).stream()
                 .filter(it -> it.seat().equals(seat.seat()))
@@ -91,16 +91,16 @@ record SessionSources(
     }
 
     /**
-     * What the page said of a round at one moment.
+     * One step of a round, with the possible outcomes that its page showed then.
      *
      * @param what opened, ballot, recusal, claim, attendance, consent or objection
-     * @param institution of the seat that did it, or null
-     * @param by who did it, or null for the application
-     * @param possible nothing where the page said no more than before
+     * @param institution of the seat that acted, or null
+     * @param by who acted, or null for the application
+     * @param possible empty if the page showed nothing new
      */
     record Step(Instant at, String what, @Nullable String institution, @Nullable UUID by, List<Reason> possible) {
 
-        /** Somebody did not want the point to be carried without a vote. */
+        /** Whether a member objected to approval by consent. */
         boolean objects() {
             return what.equals(OBJECTION);
         }

@@ -5,8 +5,8 @@ import java.time.LocalDate;
 import java.util.UUID;
 
 /**
- * A draft that members comment on.
+ * The period in which members may comment on draft minutes.
  *
- * @param until the last day for it
+ * @param until its last day
  */
 public record Sharing(UUID minutes, LocalDate until, UUID by, Instant at) {}

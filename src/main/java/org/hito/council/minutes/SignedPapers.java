@@ -7,12 +7,12 @@ import org.hito.audit.History;
 import org.hito.platform.Sha256;
 import org.springframework.stereotype.Component;
 
-/** Whether signed minutes still are what was printed with the second signature, whose entry holds their hash. */
+/** Checks the stored PDF of signed minutes against the hash that was logged at the second signature. */
 @Component
 class SignedPapers {
 
     private static final String MINUTES = "minutes";
-    /** Of the entry, by the language of the paper. */
+    /** The audit entry's field with the hash, by the language of the PDF. */
     static final Map<String, String> FIELDS = Map.of("es", "paper", "en", "paperOfCopy");
 
     private final History history;
@@ -21,7 +21,7 @@ class SignedPapers {
         this.history = history;
     }
 
-    /** Where nothing is entered nothing is known to have changed. */
+    /** Returns true if the hash matches, or if no hash was logged. */
     boolean intact(Minutes minutes, String language, byte[] paper) {
         return history.find(
                         AuditStream.body(minutes.body()),

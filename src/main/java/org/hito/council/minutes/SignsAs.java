@@ -1,6 +1,6 @@
 package org.hito.council.minutes;
 
-/** In which part somebody signs. */
+/** The role in which a person signs minutes. */
 public enum SignsAs {
     CHAIR,
     SECRETARY

@@ -16,11 +16,11 @@ import org.hito.platform.PageOf;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** The sentences that the trail keeps of a round: what was still possible before each ballot. */
+/** Reads the steps of a round from the audit log, each with the outcomes that were still possible. */
 @Component
 class StepsOfRound {
 
-    /** What the minutes call an event; those that end a round are told by its resolution. */
+    /** The name of each audit event in the minutes. Events that end a round are covered by its decision. */
     private static final Map<String, String> STEPS = Map.ofEntries(
             Map.entry("council.round-opened", "opened"),
             Map.entry("council.attendance-noted", "attendance"),
@@ -69,7 +69,7 @@ class StepsOfRound {
                 possible.stream().map(StepsOfRound::reason).toList()));
     }
 
-    /** A proposal to do without a vote, and an objection to it, say nothing of what is possible. */
+    /** Proposing consent and objecting to it have no list of possible outcomes. */
     private static @Nullable List<Reason> unsaid(String what) {
         return what.equals("consent") || what.equals(SessionSources.OBJECTION) ? List.of() : null;
     }

@@ -6,7 +6,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Puts what members said against a draft when the body voted on it where its comments stand, so that chair and secretary attend to it. */
+/**
+ * Adds the remarks that members made when voting on draft minutes to the draft's comments, for the chair and secretary to
+ * answer.
+ */
 @Component
 public class TakeRemarks {
 
@@ -18,7 +21,7 @@ public class TakeRemarks {
         this.comments = comments;
     }
 
-    /** Minutes without words of their own have no place for it; there the vote tells. */
+    /** Does nothing for minutes without an editable draft; the remarks then remain only in the vote. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void take(UUID minutes, UUID person, String text, Instant at) {
         table.point(minutes, DraftPoint.BESIDE)

@@ -192,7 +192,10 @@ public class TellWrittenVote implements InputCommand<Round, SentVote, MinutesId>
                 .orElseThrow(() -> new BadInput("problem.vote-without-secretary"));
     }
 
-    /** Minutes are written from sessions: a vote in writing is one with a single point, at which nobody had to be. */
+    /**
+     * Represents the written vote as a session with one agenda item and no attendance, because minutes are generated from
+     * sessions.
+     */
     private static Session asked(Round round, UUID chair, UUID secretary) {
         Instant over = Objects.requireNonNull(round.end().at());
         return new Session(

@@ -6,7 +6,7 @@ import java.util.Objects;
 import org.hito.council.minutes.MinutesText.Part;
 import org.hito.council.session.Session;
 
-/** Writes the minutes of a vote in writing in one language. */
+/** Writes the minutes of a written vote in one language. */
 final class VoteMinutes {
 
     private final SessionSources sources;

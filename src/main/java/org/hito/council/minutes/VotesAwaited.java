@@ -11,7 +11,7 @@ import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
-/** Votes in writing whose minutes the acting person can have written; after some weeks nobody is reminded of them any more. */
+/** Lists, as pending actions, the written votes of the last 30 days for which the current user can have minutes generated. */
 @Component
 class VotesAwaited implements AwaitedActs {
 

@@ -4,15 +4,15 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the form {@code word-point} asks. */
+/** The fields of the form {@code word-point}, which edits an agenda item in draft minutes. */
 public record WordPointForm(
         String title, @Nullable String discussed, @Nullable String recommendations, @Nullable List<Row> tasks) {
 
     /**
-     * Something that was agreed to be done.
+     * An action item.
      *
      * @param person username, or null
-     * @param name of somebody without an account, or null
+     * @param name of an assignee without an account, or null
      */
     public record Row(String text, @Nullable String person, @Nullable String name, LocalDate until) {
 

@@ -19,7 +19,7 @@ import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 
-/** Words of minutes in one language: sentences, names, days and hours of the community. */
+/** Formats the sentences, names, dates and times of minutes in one language and in the community's time zone. */
 record Wording(MessageSource texts, Locale locale, CommunityCalendar calendar, Map<UUID, String> names) {
 
     private static final DateTimeFormatter HOUR = DateTimeFormatter.ofPattern("HH:mm");
@@ -60,7 +60,7 @@ record Wording(MessageSource texts, Locale locale, CommunityCalendar calendar, M
         return person == null ? say("nobody") : names.getOrDefault(person, say("nobody"));
     }
 
-    /** What somebody wrote, on one line, ready to stand in a sentence. */
+    /** Collapses typed text to one line, for use inside a sentence. */
     static String line(String written) {
         return written.strip().replaceAll("\\s*\\R\\s*", " ");
     }
@@ -71,7 +71,7 @@ record Wording(MessageSource texts, Locale locale, CommunityCalendar calendar, M
         return line.isEmpty() || ".!?…:".indexOf(line.charAt(line.length() - 1)) >= 0 ? line : line + ".";
     }
 
-    /** Somebody's own words in quotation marks, as the end of a sentence. */
+    /** Puts typed text in quotation marks, as the end of a sentence. */
     String quote(String written) {
         return say("quote", line(written).replaceFirst("(?<!\\.)\\.$", ""));
     }
@@ -112,7 +112,7 @@ record Wording(MessageSource texts, Locale locale, CommunityCalendar calendar, M
         return new Part(2, say(heading), List.of(), sentences, null);
     }
 
-    /** A part of a point, in sentences. */
+    /** Creates a subsection of an agenda item from sentences. */
     Part part(String heading, List<String> sentences) {
         return new Part(3, say(heading), List.of(), sentences, null);
     }

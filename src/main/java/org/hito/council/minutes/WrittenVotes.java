@@ -18,7 +18,7 @@ import org.hito.initiative.TeamRole;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Votes in writing that are over and have no minutes yet, and who could keep these. */
+/** Finds the finished written votes that have no minutes yet, and who could be the secretary for those minutes. */
 @Component
 public class WrittenVotes {
 
@@ -38,7 +38,7 @@ public class WrittenVotes {
         this.people = people;
     }
 
-    /** Those that the acting person can have minutes written of, the newest first. */
+    /** Returns the votes for which the current user can have minutes generated, newest first. */
     public List<Round> waiting() {
         UUID person = people.current().id();
         Set<UUID> chaired = bodies.chairedBy(person);
@@ -74,8 +74,8 @@ public class WrittenVotes {
     }
 
     /**
-     * Whom the acting person can have keep the minutes: the chair the secretary of the initiative first, then other secretaries, then
-     * members; anybody else themselves. Nobody signs in two parts.
+     * Returns whom the current user may name as secretary. The chair is offered the initiative's secretary, then other
+     * secretaries, then members; anyone else only themselves. Nobody signs in two roles.
      */
     public List<PersonView> secretaries(Round round) {
         PersonView acting = people.current();

@@ -1,6 +1,7 @@
 /**
- * Minutes write themselves from the record of a session and of its rounds, numbered without gaps in each body. The chair approves
- * them, chair and secretary sign them, and from then on they never change: a correction is additional minutes, linked both ways.
+ * Generates minutes from the data of a session and its rounds, numbered without gaps in each body. The chair approves them,
+ * and the chair and secretary sign them. After that they never change: a correction creates additional minutes, linked both
+ * ways.
  */
 @NamedInterface("minutes")
 @ApiTag(ApiSubject.SESSIONS)

@@ -68,7 +68,7 @@ public class AskDirector
         return questions.of(context.round().id());
     }
 
-    /** When it was asked or answered. */
+    /** The audit field for the time of the question or answer. */
     static final String AT = "saidAt";
 
     static TrailEntry entry(Item item, String event, MemberQuestion question) {

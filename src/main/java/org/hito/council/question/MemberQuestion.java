@@ -5,9 +5,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member asks about an item.
+ * A member's question to the director about a matter.
  *
- * @param answer null while the director has not answered
+ * @param answer null until the director has answered
  */
 public record MemberQuestion(
         UUID id,

@@ -9,7 +9,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Keeps questions as they were asked, and their answers. */
+/** Reads and writes members' questions and their answers. */
 @Component
 class QuestionTable {
 

@@ -9,7 +9,7 @@ import org.hito.workflow.task.AwaitedActs;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Questions that wait for their director until the vote is over. */
+/** Lists members' unanswered questions as pending actions for the director, until the vote ends. */
 @Component
 class QuestionsAwaited implements AwaitedActs {
 

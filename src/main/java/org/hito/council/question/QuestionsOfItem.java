@@ -16,14 +16,17 @@ import org.hito.identity.PersonView;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What was asked about an item and answered, for whoever reads its papers; for pages as {@code @questions}. */
+/**
+ * Lists the questions and answers about a matter, for users who may read its documents. Templates use it as
+ * {@code @questions}.
+ */
 @Component("questions")
 public class QuestionsOfItem {
 
     /**
      * @param askedBy name of the member
      * @param answeredBy name of the director, or null
-     * @param may answer, if the reader may
+     * @param may contains "answer" if the user may answer
      */
     public record Asked(
             UUID id,
@@ -47,7 +50,7 @@ public class QuestionsOfItem {
         this.commands = commands;
     }
 
-    /** Nothing for a reader to whom the papers are closed. */
+    /** Returns an empty list if the user may not read the matter's documents. */
     public List<Asked> of(UUID round) {
         Round seen = access.visible(round);
         Item item = seen.item();

@@ -1,4 +1,7 @@
-/** What members ask the director about an item before they vote. Question and answer are read by everybody who reads its papers. */
+/**
+ * Questions that members ask the director about a matter before they vote. Everyone who may read the matter's documents can
+ * read the questions and answers.
+ */
 @NamedInterface("question")
 @NullMarked
 package org.hito.council.question;

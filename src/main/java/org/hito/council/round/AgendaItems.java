@@ -21,14 +21,17 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Items between the two ways of deciding them: a written vote is put off to a session, and what a session did not take up
- * goes back to a written vote. Rounds are locked in the order of their ids before anything changes.
+ * Moves matters between written votes and sessions: a written vote is postponed to a session, and a matter that a session
+ * did not take up returns to a written vote. Rounds are locked in id order before any change.
  */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 public class AgendaItems {
 
-    /** Most items are decided: it begins with those that nobody has voted on yet, and those whose vote goes on or was held. */
+    /**
+     * Most matters are already decided, so the query starts from those without a round and those whose vote is open or
+     * adjourned.
+     */
     private static final String WAITING =
             """
             SELECT %s FROM council_item i
@@ -85,7 +88,7 @@ public class AgendaItems {
         this.clock = clock;
     }
 
-    /** Items that a body has before it and that stand on no agenda, oldest first. */
+    /** Returns a body's pending matters that are on no agenda, oldest first. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<Item> waiting(UUID body) {
         return jdbc.sql(WAITING.formatted("i.*") + OLDEST_FIRST)
@@ -96,7 +99,7 @@ public class AgendaItems {
 
     public record Titled(UUID id, String title) {}
 
-    /** The same to choose from. */
+    /** Returns the same matters' ids and titles, for a selection list. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<Titled> titles(UUID body) {
         return jdbc.sql(WAITING.formatted("i.id, i.title") + OLDEST_FIRST)
@@ -105,7 +108,7 @@ public class AgendaItems {
                 .list();
     }
 
-    /** Those of them that are about one of these initiatives. */
+    /** Returns the pending matters that concern one of these initiatives. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public List<Item> waiting(UUID body, Collection<UUID> about) {
         return jdbc.sql(WAITING.formatted("i.*") + " AND i.initiative = ANY (:initiatives)" + OLDEST_FIRST)
@@ -130,7 +133,7 @@ public class AgendaItems {
         return rounds.last(item).filter(Round::isFollowedBySecondCall).isPresent();
     }
 
-    /** How it is voted on from its next round on. */
+    /** Sets whether the matter is voted on in secret from its next round on. */
     public void inSecret(UUID id, boolean secret) {
         Item item = rounds.item(id).orElseThrow();
         if (item.secret() == secret) {
@@ -149,9 +152,9 @@ public class AgendaItems {
     }
 
     /**
-     * Nothing is voted on it: a session hears it.
+     * Marks a matter as information only: a session notes it without a vote.
      *
-     * @param waits for another session where one does not come to it
+     * @param waits whether it is still to be presented, and so carries over if a session does not reach it
      */
     public void hear(UUID item, boolean waits) {
         jdbc.sql("UPDATE council_item SET hearing = ? WHERE id = ?")
@@ -159,7 +162,7 @@ public class AgendaItems {
                 .update();
     }
 
-    /** Of these, the ones that are voted on in secret. */
+    /** Returns those of the matters that are voted on in secret. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public Set<UUID> secret(Collection<UUID> items) {
         return Set.copyOf(jdbc.sql("SELECT id FROM council_item WHERE secret AND id = ANY (?)")
@@ -168,12 +171,12 @@ public class AgendaItems {
                 .list());
     }
 
-    /** A session heard it. */
+    /** Records that a session has noted an information-only matter. */
     public void wasHeard(UUID item) {
         hear(item, false);
     }
 
-    /** Of these, the ones that are heard and not voted on. */
+    /** Returns those of the matters that are information only. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public Set<UUID> heard(Collection<UUID> items) {
         return Set.copyOf(jdbc.sql("SELECT id FROM council_item WHERE hearing IS NOT NULL AND id = ANY (?)")
@@ -182,7 +185,7 @@ public class AgendaItems {
                 .list());
     }
 
-    /** Members read it with the rest of what the item brings along. */
+    /** Adds a document to those that members read for the matter. */
     public void addPaper(UUID item, Paper paper) {
         jdbc.sql(
                         "UPDATE council_item SET papers = (papers::jsonb || jsonb_build_object('name', ?, 'href', ?, 'sha256', ?))::text WHERE id = ?")
@@ -201,7 +204,7 @@ public class AgendaItems {
                 .update();
     }
 
-    /** Of these, the ones that are never asked in writing. */
+    /** Returns those of the matters that may be decided only in a session. */
     @Transactional(propagation = Propagation.SUPPORTS)
     public Set<UUID> onlyInSession(Collection<UUID> items) {
         return Set.copyOf(jdbc.sql("SELECT id FROM council_item WHERE only_in_session AND id = ANY (?)")
@@ -210,7 +213,7 @@ public class AgendaItems {
                 .list());
     }
 
-    /** Ends written votes on them and keeps them until that session takes them up; {@code grounds} name it. */
+    /** Ends the written votes on these matters and postpones them to the session, which {@code grounds} names. */
     public void putOff(Collection<UUID> items, UUID to, String grounds) {
         Instant now = clock.instant();
         for (Round round : locked(items)) {
@@ -233,19 +236,19 @@ public class AgendaItems {
         }
     }
 
-    /** The session is held at another moment, which {@code grounds} name. */
+    /** Updates the reason of the postponed votes after their session was rescheduled. */
     public void putOffAnew(UUID to, String grounds) {
         putOff.retell(to, grounds);
     }
 
-    /** The session is not held: written votes on these that were put off to it go on, and nothing else opens. */
+    /** Resumes the written votes that were postponed to a session that does not take place. Opens no other votes. */
     public void goOnWithout(UUID session, Collection<UUID> items) {
         toWrittenVote(putOff.to(session, items));
     }
 
     /**
-     * What was not taken up is asked in writing, unless it is only decided at a session; where its initiative rests or has ended,
-     * it stays as it is.
+     * Opens written votes on matters that a session did not take up. Skips those that need a session and those whose
+     * initiative is on hold or has ended.
      */
     public void toWrittenVote(Collection<UUID> items) {
         locked(items);
@@ -265,7 +268,7 @@ public class AgendaItems {
         }
     }
 
-    /** Locks the last rounds of several items at once, for whoever will change them one after another. */
+    /** Locks the latest rounds of several matters at once, for a caller that then changes them one by one. */
     public void lock(Collection<UUID> items) {
         locked(items);
     }

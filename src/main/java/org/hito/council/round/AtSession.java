@@ -3,28 +3,28 @@ package org.hito.council.round;
 import java.util.Optional;
 import java.util.UUID;
 
-/** What rounds ask of the session that votes on them; implemented by the package that owns sessions. */
+/** The information that a round needs about the session that votes on it. Implemented by the session package. */
 public interface AtSession {
 
-    /** The item is the point that a session has open now. */
+    /** Whether the matter is the open agenda item of a session. */
     boolean isOpen(UUID item);
 
-    /** The item is a session's to take up: it waits on an agenda, or for one because it is never asked in writing. */
+    /** Whether the matter is reserved for a session: it is on an agenda, or it may be decided only in a session. */
     boolean isOnAgenda(UUID item);
 
-    /** The person sits at the session of that round for that seat, now. */
+    /** Whether the person is currently present for that seat at the round's session. */
     boolean isPresent(UUID round, UUID seat, UUID person);
 
-    /** The session that votes on that round, or on whose agenda its item waits. */
+    /** Returns the session that votes on the round, or on whose agenda its matter waits. */
     Optional<UUID> of(UUID round, UUID item);
 
     /** Who is at the session of that round. Empty if no session with recorded officers voted on it. */
     Optional<Room> room(UUID round);
 
-    /** Hands were shown in that round; who showed one may object until it is counted. */
+    /** Whether hands were shown in the round. A member may object to their recorded hand until it is counted. */
     boolean hasHands(UUID round);
 
-    /** The acting person may open the page of that session. */
+    /** Whether the current user may open the session's page. */
     boolean isSeen(UUID session);
 
     /** The page of the round's session, if there is one and the current user may open it. */

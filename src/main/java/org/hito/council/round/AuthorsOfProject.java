@@ -3,7 +3,7 @@ package org.hito.council.round;
 import java.util.Collection;
 import java.util.UUID;
 
-/** Who made the project that a body is asked about; none of them votes on it. Implemented by the module that owns projects. */
+/** Finds the authors of a project, who may not vote on it. Implemented by the module that owns projects. */
 public interface AuthorsOfProject {
 
     Collection<UUID> authorsOf(UUID project);

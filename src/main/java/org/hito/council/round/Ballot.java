@@ -9,13 +9,13 @@ import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a seat has said in a round.
+ * One seat's vote in one round.
  *
- * @param vote of a choice: in favour where something is marked, else an abstention
- * @param chosen numbers of the options that it marks, of a choice only
- * @param way how it was given, or null where that was not written down
+ * @param vote for a choice: approve if any option is marked, otherwise abstain
+ * @param chosen numbers of the marked options, for a choice only
+ * @param way how it was cast, or null if that was not recorded
  * @param changedAt when it was last changed, or null
- * @param withdrawnAt when a recusal took it out of the count, or null; it stays on record
+ * @param withdrawnAt when a recusal removed it from the count, or null; it stays on record
  */
 public record Ballot(
         UUID person,
@@ -36,7 +36,7 @@ public record Ballot(
         return said().equals(other);
     }
 
-    /** The same again, given in the same way as far as that is known. */
+    /** Whether the new ballot has the same content and, if known, was cast in the same way. */
     boolean repeats(Said other, Way how) {
         return says(other) && (way == null || way == how);
     }
@@ -45,28 +45,28 @@ public record Ballot(
         return new Ballot(person, vote, grounds, conditions, chosen, way, castAt, changedAt, at);
     }
 
-    /** How a ballot was given. */
+    /** How a ballot was cast. */
     public enum Way {
-        /** By whoever sits there, on a device of their own. */
+        /** By the member, on their own device. */
         OWN,
-        /** Shown by hand at a session, and written down by who runs it. */
+        /** By show of hands at a session, recorded by the chair or secretary. */
         HAND,
-        /** Said by phone, and written down by a secretary. */
+        /** By phone, recorded by a secretary. */
         PHONE,
-        /** Not at all: nobody who was there objected. */
+        /** By consent: nobody present objected. */
         SILENCE
     }
 
     /**
-     * What was voted in secret, by nobody. Grounds are kept apart from the votes, since whoever knows the words of a member would read
-     * the vote beside them.
+     * The anonymous content of a secret vote. Reasons are stored apart from the votes, because a member's writing style
+     * could reveal their vote.
      *
-     * @param votes in the order of a lot, without grounds
-     * @param grounds in the order of the alphabet, which is nobody's
+     * @param votes in random order, without reasons
+     * @param grounds the reasons, in alphabetical order
      */
     record InSecret(List<Said> votes, List<String> grounds) {
 
-        /** @param apart grounds that were kept apart already, or null */
+        /** @param apart reasons that were already stored separately, or null */
         static InSecret of(List<Said> votes, @Nullable List<String> apart) {
             return new InSecret(
                     votes.stream()

@@ -3,5 +3,5 @@ package org.hito.council.round;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A seat has voted, or changed its vote. Published in the voting transaction; it does not say what was voted. */
+/** Event: a seat has voted or changed its vote. Published in the voting transaction; it does not reveal the vote. */
 public record BallotCast(UUID round, UUID item, @Nullable UUID initiative, UUID seat) {}

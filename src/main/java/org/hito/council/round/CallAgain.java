@@ -6,7 +6,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Chair or secretary say what changed since nobody was left who could vote; the process then opens a new round. */
+/**
+ * Records the chair's or secretary's explanation of what changed after a round had no eligible voters left. The process then
+ * opens a new round.
+ */
 @Component
 public class CallAgain {
 

@@ -17,8 +17,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Casts or changes the ballot of the acting person's seat, and closes the round once it is settled. The round is locked
- * first, so ballots of one round queue.
+ * Casts or changes the ballot of the current user's seat, and closes the round once its outcome is certain. The round is
+ * locked first, so its ballots are processed one at a time.
  */
 @Component
 public class CastBallot {
@@ -58,9 +58,9 @@ public class CastBallot {
     }
 
     /**
-     * What a member says; grounds may be null for a plain approval and in a secret ballot.
+     * The content of a ballot. The reason may be null for a plain approval and in a secret ballot.
      *
-     * @param chosen numbers of the options, where the item asks to choose
+     * @param chosen numbers of the options, if the matter is a choice
      */
     public record Said(Vote vote, @Nullable String grounds, List<Condition> conditions, List<Integer> chosen) {
 
@@ -77,7 +77,7 @@ public class CastBallot {
                     options.stream().distinct().sorted().toList());
         }
 
-        /** Who is asked to choose does not approve or reject, and the other way round. */
+        /** Rejects a yes-or-no ballot on a choice, and a choice on a yes-or-no matter. */
         void mustAnswer(@Nullable Choice choice) {
             if (choice == null && !chosen.isEmpty()) {
                 throw new StateMoved("problem.not-a-choice");
@@ -123,7 +123,7 @@ public class CastBallot {
         }
     }
 
-    /** By the task of a seat, which its caller completes. */
+    /** Casts a ballot from a seat's task, which the caller completes. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void byTask(UUID item, Said said) {
         cast(permitted(rounds.lockLast(item).orElseThrow(() -> new NotFound("problem.round-not-found"))), said);
@@ -164,7 +164,7 @@ public class CastBallot {
         events.publishEvent(new BallotCast(round.id(), item.id(), item.initiative(), seat.seat()));
     }
 
-    /** Nothing that is typed to vote on the item now may be kept beside the sealed ballot. */
+    /** Whether the vote is secret, in which case no form input may be stored apart from the sealed ballot. */
     public boolean isSecret(UUID item) {
         return rounds.isSecret(item);
     }

@@ -8,7 +8,7 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 
-/** Claims that another seat has a conflict of interest. Whoever may {@link Recuse} may make such a claim. */
+/** Claims that another seat has a conflict of interest. Anyone who may {@link Recuse} may make such a claim. */
 @Component
 public class ClaimRecusal {
 

@@ -85,7 +85,7 @@ public class CloseRound implements InputCommand<RoundContext, SentGrounds, None>
         return ended(context.round()).outcome() == null ? standard.notice("council.round.lapsed-notice") : standard;
     }
 
-    /** By the process: closes what is still open, and says how the round ended. */
+    /** Called by the process: closes the round if it is still open, and returns how it ended. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Ended byProcess(UUID item) {
         Round round = rounds.lockLast(item).orElseThrow(() -> new NotFound("problem.round-not-found"));
@@ -105,7 +105,8 @@ public class CloseRound implements InputCommand<RoundContext, SentGrounds, None>
         return switch (end.status()) {
             case CLOSED -> new Ended(Ending.DECIDED, end.outcome());
             case HELD -> new Ended(Ending.HELD, null);
-            // Deployed models have no path for a recall. That of a return leads back to the team.
+            // Deployed models have no path for a recall, so it takes the path of a return, which leads back to the
+            // team.
             case WITHDRAWN -> new Ended(Ending.DECIDED, Outcome.RETURNED);
             default -> new Ended(round.nobodyLeft() ? Ending.NOBODY_LEFT : Ending.LAPSED, null);
         };

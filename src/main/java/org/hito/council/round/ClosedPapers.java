@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * Which papers of an initiative are closed to one reader: those of every item in whose last round the reader is recused, and
- * all of them where the newest item is such a one.
+ * Determines which of an initiative's documents a recused user may not read: those of each matter in whose latest round the
+ * user is recused, and all documents if that applies to the newest matter.
  *
- * @param items what councils were asked about the initiative, oldest first
+ * @param items the matters submitted about the initiative, oldest first
  */
 public record ClosedPapers(List<Asked> items) {
 
@@ -21,7 +21,7 @@ public record ClosedPapers(List<Asked> items) {
         return !items.isEmpty() && items.get(items.size() - 1).recused();
     }
 
-    /** Whether the reader is recused from what was asked in that round: then the ballots of others stay closed after it too. */
+    /** Whether the user is recused from that round's matter. Other members' ballots then stay hidden even after the round. */
     public boolean coverRound(String round) {
         return items.stream()
                 .filter(Asked::recused)
@@ -29,7 +29,7 @@ public record ClosedPapers(List<Asked> items) {
                 .anyMatch(id -> id.toString().equals(round));
     }
 
-    /** What was entered at a moment is a paper of the item that was submitted next. */
+    /** Whether content entered at this time is hidden. It belongs to the next matter submitted after it. */
     public boolean cover(Instant enteredAt) {
         return all()
                 || items.stream()

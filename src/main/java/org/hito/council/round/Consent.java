@@ -14,15 +14,15 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Silence as an answer: the chair takes a point as approved unless somebody who is there objects in time. Silence is then written
- * down as a ballot in favour of each seat that is there, so that count, minutes and records know no second way of deciding. With one
- * objection the ordinary vote goes on; where silence does not carry the point, since somebody has left, it stands for no vote.
+ * Approval by consent: the chair treats an agenda item as approved unless a member who is present objects in time. Silence
+ * is then recorded as a ballot in favour for each present seat, so that counts, minutes and records need no special case.
+ * After one objection the ordinary vote continues. If too few members remain for approval, silence records no ballots.
  */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 public class Consent {
 
-    /** Time to object: ours. */
+    /** The time to object; Hito's own choice. */
     public static final Duration TIME = Duration.ofMinutes(2);
 
     private final RoundWriter writer;
@@ -46,7 +46,7 @@ public class Consent {
         trail.consentAsked(round, until);
     }
 
-    /** Somebody objects, by saying so or by voting otherwise. */
+    /** Records an objection, made explicitly or by voting otherwise. */
     public void refuse(Round round, RollSeat seat) {
         writer.consent(round.id(), null);
         move(round, days.endOfWorkingDay(round.rule().workingDaysOpen(), round.openedAt()));
@@ -58,7 +58,10 @@ public class Consent {
         token.deadlineMoved(round.item().id(), deadline);
     }
 
-    /** Once time is up: the ballots of those who were silent. False where nobody asked for consent, or too few are left to give it. */
+    /**
+     * Records the ballots of the silent members once the time is up. Returns false if consent was not proposed or too few
+     * members remain.
+     */
     public boolean given(Round round, Instant now) {
         if (round.consentUntil() == null || round.ifSilentAgree().outcome() != Outcome.APPROVED) {
             return false;

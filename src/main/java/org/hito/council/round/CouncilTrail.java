@@ -28,11 +28,14 @@ import org.hito.platform.Sha256;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What the trail keeps of a round: in the stream of its initiative, or of its body where it is about none. */
+/**
+ * Writes the audit entries of matters, rounds and ballots, in the stream of their initiative or, if there is none, of their
+ * body.
+ */
 @Component
 public class CouncilTrail {
 
-    /** Entries by which a seat votes openly. */
+    /** The events of open ballots on a yes-or-no matter. */
     public static final Set<String> CAST = Set.of(
             "council.ballot-cast",
             "council.ballot-changed",
@@ -42,11 +45,11 @@ public class CouncilTrail {
             "council.ballot-by-silence",
             "council.ballot-by-phone");
 
-    /** The same where it chooses among several. */
+    /** The events of open ballots on a choice. */
     public static final Set<String> CHOSEN =
             Set.of("council.choice-cast", "council.choice-changed", "council.choice-by-hand");
 
-    /** The same of a vote that nobody can read, which tells who voted and not what. */
+    /** The event of a secret ballot, which records who voted but not how. */
     public static final String SECRET = "council.secret-ballot-cast";
 
     private final Trail trail;
@@ -59,7 +62,7 @@ public class CouncilTrail {
         this.initiatives = initiatives;
     }
 
-    /** @param onlyInSession whether it is never asked in writing */
+    /** @param onlyInSession whether it may be decided only in a session */
     void submitted(Item item, boolean onlyInSession) {
         Map<String, String> evidence = new LinkedHashMap<>();
         item.papers().forEach(paper -> evidence.put(paper.name(), paper.sha256()));
@@ -108,7 +111,7 @@ public class CouncilTrail {
         trail.record(round.secret() ? entry.with("secret", true) : entry);
     }
 
-    /** That the seat has voted, and not what. */
+    /** Records that the seat has voted, but not how. */
     void castInSecret(Round round, RollSeat seat, Instant at) {
         trail.record(seat(round, seat, SECRET)
                 .with("person", text(seat.voter()))
@@ -117,7 +120,7 @@ public class CouncilTrail {
                 .with("possible", sentences(round.sentences())));
     }
 
-    /** The key of a secret vote is gone, or somebody changed what it had locked. */
+    /** Records that the key of a secret vote is lost or that its encrypted ballots were altered. */
     void unreadable(Round round) {
         trail.record(of(round, "council.secret-votes-unreadable"));
     }
@@ -155,7 +158,7 @@ public class CouncilTrail {
                 .with("possible", sentences(round.sentences())));
     }
 
-    /** By whom and when: of one that is changed, when it was cast first as well. */
+    /** Adds who cast the ballot and when, and the time of any change. */
     private TrailEntry given(TrailEntry entry, Ballot ballot) {
         return entry.with("castBy", ballot.person().toString())
                 .with("voter", name(ballot.person()))
@@ -163,7 +166,7 @@ public class CouncilTrail {
                 .with("changedAt", text(ballot.changedAt()));
     }
 
-    /** For whoever reads a proof of it, which says nothing else of people. */
+    /** The name is logged because a proof contains no other data about people. */
     private @Nullable String name(@Nullable UUID person) {
         return person == null
                 ? null
@@ -210,7 +213,7 @@ public class CouncilTrail {
                 .with("possible", sentences(round.sentences())));
     }
 
-    /** A vote was given by phone, or its member objected to how it was written down. */
+    /** Records a vote by phone, or its member's objection to how it was recorded. */
     public void phone(Round round, RollSeat seat, String event, @Nullable String grounds) {
         trail.record(seat(round, seat, event).with("objection", grounds));
     }
@@ -232,7 +235,7 @@ public class CouncilTrail {
         return of(round, event).with("seat", seat.seat().toString()).with("institution", seat.institution());
     }
 
-    /** Somebody else did it: whom it is about is found by the entry. */
+    /** For an action by another person: adds the seat's holder, so that the entry can be found by them. */
     private static TrailEntry held(Round round, RollSeat seat, String event) {
         return seat(round, seat, event).with("holder", text(seat.holder()));
     }
@@ -275,7 +278,7 @@ public class CouncilTrail {
         }
     }
 
-    /** Who could still stand in for a seat at the end, with the seat. */
+    /** Returns the seats that still had a substitute at the end, each with that substitute. */
     private static List<String> substitutes(Round round) {
         return round.roll().stream()
                 .filter(it -> it.substitute() != null)
@@ -284,7 +287,7 @@ public class CouncilTrail {
                 .toList();
     }
 
-    /** Who has to meet what is asked with an approval. */
+    /** Returns the owner of the conditions attached to an approval. */
     private UUID owner(Item item) {
         UUID initiative = item.initiative();
         return initiative == null
@@ -300,7 +303,7 @@ public class CouncilTrail {
         };
     }
 
-    /** Somebody else wrote down what a seat showed by hand. */
+    /** Records a ballot by show of hands, which another person entered. */
     void shown(Round round, Round.Cast cast, Ballot ballot) {
         Choice choice = round.item().choice();
         if (choice == null) {
@@ -310,7 +313,7 @@ public class CouncilTrail {
         }
     }
 
-    /** Given by phone, written down by a secretary, and counted as the round closes. */
+    /** Records a vote by phone, which a secretary entered and which counts when the round closes. */
     void phoned(Round round, Round.Cast cast, Ballot ballot) {
         spoken(round, cast, ballot, "council.ballot-by-phone");
     }
@@ -335,7 +338,7 @@ public class CouncilTrail {
         trail.record(seat(round, seat, "council.consent-refused"));
     }
 
-    /** The seat was there and did not object in time. */
+    /** Records that a present seat did not object in time. */
     void agreed(Round round, RollSeat seat, Ballot ballot) {
         trail.record(given(seat(round, seat, "council.ballot-by-silence"), ballot)
                 .with("person", ballot.person().toString())
@@ -344,7 +347,7 @@ public class CouncilTrail {
                 .with("conditions", List.of()));
     }
 
-    /** @param session that takes it up, or null where the body is called again without one */
+    /** @param session that will take the matter up, or null if the body is called again without one */
     void adjourned(Round round, @Nullable UUID session) {
         Round.End end = round.end();
         trail.record(of(round, "council.round-adjourned")
@@ -355,7 +358,7 @@ public class CouncilTrail {
                 .with("session", text(session)));
     }
 
-    /** Ballots of a written vote that goes on after it was put off to a session. */
+    /** Records the ballots carried over when a written vote resumes after being postponed to a session. */
     void kept(Round round, Round before, List<UUID> seats) {
         trail.record(of(round, "council.ballots-kept")
                 .with("ballots", seats.size())
@@ -389,7 +392,7 @@ public class CouncilTrail {
                 .with("tally", counts(round.tally())));
     }
 
-    /** By whoever asked, because the question told something wrongly. */
+    /** Records that the submitter withdrew the matter because it contained an error. */
     void takenBack(Round round) {
         trail.record(of(round, "council.question-taken-back")
                 .with("grounds", round.end().grounds())
@@ -397,7 +400,7 @@ public class CouncilTrail {
                 .with("tally", counts(round.tally())));
     }
 
-    /** By the chair, within the rule. */
+    /** Records a deadline that the chair set within the limits of the rule. */
     void deadlineSet(Round round, Instant deadline, @Nullable String grounds) {
         trail.record(of(round, "council.deadline-set")
                 .with("grounds", grounds)
@@ -447,7 +450,7 @@ public class CouncilTrail {
         return values;
     }
 
-    /** As the page shows them, kept by key and arguments so that they can be read in either language. */
+    /** Stores the page's sentences as message keys and arguments, so that they can be read in either language. */
     private static List<Map<String, Object>> sentences(List<Reason> reasons) {
         return reasons.stream()
                 .map(reason -> Map.<String, Object>of("key", reason.key(), "arguments", reason.arguments()))
@@ -461,7 +464,7 @@ public class CouncilTrail {
                 .toList();
     }
 
-    /** How a count was read. */
+    /** Returns the fields that say how a count was interpreted. */
     private static Map<String, @Nullable Object> beside(Tally tally) {
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
         values.put("present", tally.present());

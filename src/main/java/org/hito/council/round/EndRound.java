@@ -13,11 +13,11 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
-/** Closes a locked round and tells what came of it; the token of the process moves afterwards. */
+/** Closes a locked round, logs the result and publishes it as an event. The process advances afterwards. */
 @Component
 public class EndRound {
 
-    /** Grounds of a ballot are kept elsewhere with whose they are, and those words are in Spanish. */
+    /** Other modules store a ballot's reasons together with a label for their author, and that label is in Spanish. */
     private static final Locale OF_RECORD = Locale.forLanguageTag("es");
 
     private final RoundWriter writer;
@@ -105,7 +105,7 @@ public class EndRound {
                 : remarks;
     }
 
-    /** Without a quorum nobody ever reads what was voted in secret. */
+    /** Unseals the ballots of a secret vote. Without a quorum they are never read. */
     private void open(Round round, Instant now) {
         List<Said> votes = writer.open(round);
         if (votes.size() == round.tally().cast()) {

@@ -13,7 +13,7 @@ public enum EndedBy {
     WITHDRAWN,
     /** Counted at the session that voted on it. */
     SESSION,
-    /** Nobody objected to what the chair took as approved; programs know it as counted at the session. */
+    /** Approved by consent. The REST API shows it as {@link #SESSION}. */
     @Hidden
     @JsonProperty("SESSION")
     CONSENT,

@@ -8,14 +8,14 @@ import org.hito.council.rule.Reason;
 import org.hito.council.rule.Tally;
 
 /**
- * Who is in the room, or connected, while a session votes. A point is decided only while they are as many as the quorum of the
- * rule, which is asked besides; ballots of those who left count as long as both hold.
+ * Counts the seats that are present, in person or online, while a session votes. An agenda item is decided only if both the
+ * ballots and the seats present reach the quorum. Ballots of members who left still count as long as both do.
  */
 public final class InRoom {
 
     private InRoom() {}
 
-    /** Seats that may vote and are there; in a written vote, those that voted. */
+    /** Counts the seats that may vote and are present; in a written vote, those that voted. */
     public static int of(Round round) {
         return round.call().inSession() ? there(round.roll()) : round.tally().present();
     }
@@ -25,7 +25,7 @@ public final class InRoom {
         round.roll().forEach(seat -> round.put(seat.attending(present.test(seat))));
     }
 
-    /** The count as it is, or undecided where a quorum of the rule stands against a room that is too empty. */
+    /** Returns the tally unchanged, or undecided if it has a quorum but too few seats are present. */
     static Tally asked(Tally tally, Call call, Collection<RollSeat> roll) {
         int there = there(roll);
         if (!call.inSession() || !tally.quorum() || there >= tally.quorumNeeded()) {

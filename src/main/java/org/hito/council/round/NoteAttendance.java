@@ -9,8 +9,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Notes which seats are present at the item of a round that is voted in session, by themselves or by their substitutes.
- * Whoever calls has asked who may note it.
+ * Records which seats are present, in person or through a substitute, for a round voted in a session. The caller checks the
+ * permission.
  */
 @Component
 public class NoteAttendance {
@@ -37,7 +37,7 @@ public class NoteAttendance {
         this.clock = clock;
     }
 
-    /** @param sitting who sits there now, by seat; all other seats are empty */
+    /** @param sitting the person now present for each seat; all other seats are absent */
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(UUID id, Map<UUID, UUID> sitting) {
         Round round = rounds.lock(id);

@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Puts a question before a body. Its id is the business key of the process that calls the rounds. */
+/** Submits a matter to a body. The matter's id is the business key of the process that opens its rounds. */
 @Component
 public class OpenItem {
 
@@ -28,7 +28,7 @@ public class OpenItem {
         return added(question).id();
     }
 
-    /** The same, for whoever goes on with the item. */
+    /** Submits the matter and returns it. */
     @Transactional(propagation = Propagation.MANDATORY)
     public Item added(Question question) {
         Item item = new Item(

@@ -23,7 +23,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Calls a body on an item: freezes roll, rule and text, and sets the deadline. */
+/** Opens a voting round on a matter: freezes the voter roll, the rule and the text, and sets the deadline. */
 @Component
 public class OpenRound {
 
@@ -68,7 +68,7 @@ public class OpenRound {
     }
 
     /**
-     * At the session that has the item open, or as a written vote.
+     * Opens the round at the session that has the matter open, or else as a written vote.
      *
      * @return the seats that may vote, in their order
      */
@@ -116,12 +116,15 @@ public class OpenRound {
                 .toList();
     }
 
-    /** A written vote that was put off to a session which did not come to it has the days that it had, while there are any. */
+    /**
+     * Whether a written vote, postponed to a session that did not reach it, resumes with its original deadline, which must
+     * not have passed.
+     */
     private boolean goesOn(Round before, Instant now) {
         return before.held() && before.deadline().isAfter(now) && rounds.isPutOffToSession(before.id());
     }
 
-    /** Rounds are told apart by when they opened. */
+    /** Rounds are distinguished by their opening time. */
     private static Instant justAfter(Round before) {
         return before.openedAt().plusMillis(1);
     }
@@ -160,7 +163,7 @@ public class OpenRound {
                 .toList();
     }
 
-    /** Nobody votes for another who may not vote for an own seat. */
+    /** A person who could not vote for their own seat cannot vote as a substitute either. */
     private static @Nullable UUID substitute(Seat seat, Set<UUID> never, @Nullable Round before) {
         Seat.Substitute substitute = seat.substitute();
         return substitute == null
@@ -181,7 +184,10 @@ public class OpenRound {
                 : conflict(holder, before);
     }
 
-    /** A conflict of interest lasts for the matter, further submissions of it included, until a round left nobody and somebody has looked into it. */
+    /**
+     * A conflict of interest lasts for the whole matter, resubmissions included, until a round has no voters left and the
+     * situation has been reviewed.
+     */
     private static RollSeat.@Nullable Recusal conflict(UUID person, @Nullable Round before) {
         return before == null ? null : before.lastingConflicts().get(person);
     }

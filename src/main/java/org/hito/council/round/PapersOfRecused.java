@@ -6,7 +6,7 @@ import org.hito.initiative.document.DocumentReadRule;
 import org.hito.platform.NotAllowed;
 import org.springframework.stereotype.Component;
 
-/** Files of an initiative are papers to its council, and closed to a member who is recused. */
+/** Denies a recused council member access to the initiative's files. */
 @Component
 class PapersOfRecused implements DocumentReadRule {
 

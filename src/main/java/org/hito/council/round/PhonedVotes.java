@@ -14,15 +14,15 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Votes that members gave by phone and a secretary wrote down. Until the round closes they are notes to which a member may object; then
- * they count for whoever has neither objected, voted nor left the seat.
+ * Stores votes that members gave by phone and a secretary recorded. Until the round closes they are provisional, and the
+ * member may object. They then count for each member who has not objected, voted or left the seat.
  */
 @Component
 public class PhonedVotes {
 
     /**
-     * @param person who holds the seat and gave the vote
-     * @param objection what that person said against it, or null
+     * @param person the seat's holder, who gave the vote
+     * @param objection that person's objection, or null
      */
     public record PhonedVote(
             UUID seat,
@@ -52,7 +52,10 @@ public class PhonedVotes {
                 .list();
     }
 
-    /** Those that became ballots when the round closed; one that does not say how it was given has the moment of its vote. */
+    /**
+     * Returns the votes that became ballots when the round closed. A ballot that does not record how it was cast is matched
+     * by its time.
+     */
     public List<PhonedVote> counted(Round round) {
         return round.open()
                 ? List.of()
@@ -68,7 +71,7 @@ public class PhonedVotes {
         return ballot.way() == null ? ballot.castAt().equals(vote.at()) : ballot.way() == Way.PHONE;
     }
 
-    /** Takes the place of what was written down for that seat before. */
+    /** Replaces any earlier phone vote of that seat. */
     public void put(UUID round, PhonedVote vote) {
         jdbc.sql(
                         """
@@ -94,7 +97,7 @@ public class PhonedVotes {
                 .update();
     }
 
-    /** Makes ballots of them, as of the moment when they were given; the round is locked and about to close. */
+    /** Turns the phone votes into ballots, dated when they were given. The round is locked and about to close. */
     void count(Round round) {
         if (round.call().inSession()) {
             return;

@@ -8,13 +8,13 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Written votes that were put off to a session. Where it does without them they go on: the next round opens in writing, with the
- * ballots that were cast before.
+ * Tracks written votes that were postponed to a session. If the session does not take them up, a new written round opens
+ * with the earlier ballots.
  */
 @Component
 class PutOffVotes {
 
-    /** Ballots of those who still vote for the same seat; secret ones were destroyed unread. */
+    /** Copies the ballots of members who still vote for the same seat; secret ballots were destroyed unread. */
     private static final String KEEP =
             """
             INSERT INTO council_ballot (round, seat, person, vote, grounds, conditions, chosen, way, cast_at, changed_at)
@@ -28,7 +28,7 @@ class PutOffVotes {
             RETURNING seat
             """;
 
-    /** Votes by phone that nobody objected to, of those who still hold the seat. */
+    /** Copies the phone votes without an objection, of members who still hold the seat. */
     private static final String KEEP_PHONED =
             """
             INSERT INTO council_phoned_vote (round, seat, person, vote, grounds, written_by, at)
@@ -62,7 +62,7 @@ class PutOffVotes {
                 .update();
     }
 
-    /** Of these items, the ones whose written vote waits for that session. */
+    /** Returns those of the matters whose written vote waits for that session. */
     List<UUID> to(UUID session, Collection<UUID> items) {
         return jdbc.sql(
                         """
@@ -74,7 +74,7 @@ class PutOffVotes {
                 .list();
     }
 
-    /** The session is held at another moment, which the votes name. */
+    /** Updates the votes' reason, which names the session's time, after it was rescheduled. */
     void retell(UUID session, String grounds) {
         jdbc.sql("UPDATE council_round SET grounds = ? WHERE put_off_to = ? AND status = 'HELD' AND resumed_at IS NULL")
                 .params(grounds, session)

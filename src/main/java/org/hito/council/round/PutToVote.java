@@ -6,7 +6,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Puts a question before a body behind which no other process waits, and calls it to a written vote. */
+/** Submits a standalone matter, for which no other process waits, and starts a written vote on it. */
 @Component
 public class PutToVote {
 
@@ -18,7 +18,7 @@ public class PutToVote {
         this.token = token;
     }
 
-    /** @return the item; {@link RoundClosed} tells how it was decided */
+    /** @return the matter's id; {@link RoundClosed} reports the decision */
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID execute(Question question) {
         UUID item = openItem.execute(question);

@@ -5,9 +5,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member claims about the seat of another, and how it was ruled.
+ * A member's claim that another seat has a conflict of interest, with the ruling on it.
  *
- * @param ruling null while nobody has ruled
+ * @param ruling null until there is one
  */
 public record RecusalClaim(UUID id, UUID claimedBy, String grounds, Instant at, @Nullable Ruling ruling) {
 

@@ -2,14 +2,14 @@ package org.hito.council.round;
 
 /** Why a seat does not vote. */
 public enum RecusalKind {
-    /** Declared by the one who holds the seat; the papers of the item are closed to that person. */
+    /** Declared by the seat's holder, who may then no longer read the matter's documents. */
     DECLARED,
-    /** Claimed by another member and upheld by the chair; it closes the papers as well. */
+    /** Claimed by another member and upheld by the chair; it also hides the documents. */
     CLAIMED,
-    /** The holder submitted the item, worked on the project that it asks about or directs the initiative, and never votes on it. */
+    /** The holder submitted the matter, worked on its project or directs the initiative, and never votes on it. */
     OWN_ITEM;
 
-    /** A conflict of interest lasts for the matter and closes its papers. */
+    /** Whether this is a conflict of interest, which lasts for the whole matter and hides its documents. */
     boolean closesPapers() {
         return this != OWN_ITEM;
     }

@@ -7,7 +7,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Whoever comes to direct an initiative leaves the rounds that are open on it: nobody votes on an own matter. */
+/** Recuses an initiative's new director from its open rounds, because nobody votes on their own matter. */
 @Component
 public class RecuseDirector {
 

@@ -49,8 +49,8 @@ class RollRecords implements RecordDeclaration {
             """;
 
     /**
-     * Whether a seat was out of it as the round began. A written vote that goes on is said to have opened when the one before it did, and
-     * began as that one was taken up again.
+     * True if a seat was already recused when the round began. A resumed written vote has the opening time of the previous
+     * round, but really began when that round was resumed.
      */
     private static final String FROM_THE_START =
             """
@@ -136,7 +136,7 @@ class RollRecords implements RecordDeclaration {
                                 FROM council_round_seat s JOIN council_round r ON r.id = s.round JOIN council_item i ON i.id = r.item
                                 WHERE s.first_holder IS NOT NULL OR s.vacated
                                 """)),
-                // it may change until the vote ends
+                // substitutes may change until the vote ends
                 new Comparison(
                                 ROLL,
                                 Set.of("council.round-closed"),
@@ -165,7 +165,7 @@ class RollRecords implements RecordDeclaration {
                                                 .formatted(OF_ROUND, FROM_THE_START)),
                                 new Recusals())
                         .since("recusedAt"),
-                // who may vote has no reason not to
+                // a seat that may vote must have no recusal reason or time
                 new Comparison(
                         RECUSAL,
                         RECUSED.keySet(),
@@ -204,7 +204,7 @@ class RollRecords implements RecordDeclaration {
                 : null;
     }
 
-    /** The chair upholds one with reasons. */
+    /** Reads recusal entries. For an upheld claim, the reason is the chair's ruling. */
     private static final class Recusals implements Reading {
 
         @Override
@@ -228,7 +228,7 @@ class RollRecords implements RecordDeclaration {
         return rows.of("/rounds/{id}", ROUND, query);
     }
 
-    /** By seat; what else a roll says may change while the round is open. */
+    /** Returns the roll's fixed fields by seat; the other fields may change while the round is open. */
     private static Map<String, @Nullable Object> frozen(@Nullable Object roll) {
         Map<String, @Nullable Object> frozen = new LinkedHashMap<>();
         if (roll instanceof List<?> seats) {

@@ -14,17 +14,18 @@ import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A seat on the roll of a round, with its ballot. It follows the changes of holder and substitute until it votes or is recused.
+ * A seat on the voter roll of a round, with its ballot. It follows changes of holder and substitute until it votes or is
+ * recused.
  *
  * @param holder in whose name it votes, or null if it was vacant when the round opened
- * @param substitute who may stand in for the holder, where the rule of the round allows it
- * @param attending noted as present at the item in a session, by somebody who may vote for it
- * @param secretVoter who cast a secret ballot for it, of which nothing else is known, or null
- * @param interested its institution is among the parties, so a recusal is proposed
- * @param claims what others claimed about it, oldest first
+ * @param substitute who may vote for the holder, if the round's rule allows it
+ * @param attending a person who may vote for it is present for this matter in a session
+ * @param secretVoter who cast a secret ballot for it, or null; nothing else is known of that ballot
+ * @param interested its institution is an interested party, so a recusal is proposed
+ * @param claims other members' claims of a conflict of interest, oldest first
  * @param firstHolder the holder at the opening, or null if the seat has not changed since
  * @param vacated the holder has left without voting, and no successor may vote; the seat stays in the base of the quorum
- * @param today who occupies the seat now; null where that no longer matters, or the round is just being opened
+ * @param today who occupies the seat now; null if that no longer matters, or the round is just being opened
  */
 public record RollSeat(
         UUID seat,
@@ -62,7 +63,7 @@ public record RollSeat(
         return recusal == null && hasCast();
     }
 
-    /** It has voted, also where a recusal took the ballot out of the count. */
+    /** Whether the seat has voted, even if a recusal removed the ballot from the count. */
     public boolean hasCast() {
         return voter() != null;
     }
@@ -77,14 +78,14 @@ public record RollSeat(
     }
 
     /**
-     * Whoever sits there votes on this item, now. Quorum, missing votes, hands and consent all ask this: a recused seat, an empty one
-     * and one at which somebody sits who may not vote on the item count for none of them.
+     * Whether the seat is present and votes on this matter. Quorum, missing votes, show of hands and consent all use this.
+     * It is false for a recused or empty seat, and if the person present may not vote on the matter.
      */
     public boolean votesInRoom() {
         return attending && (voted() || awaited());
     }
 
-    /** Holds it or stands in for it. */
+    /** Whether the person is this seat's holder or substitute. */
     public boolean isOf(UUID person) {
         return person.equals(holder) || person.equals(substitute);
     }
@@ -185,7 +186,10 @@ public record RollSeat(
         return substitute != null && substitute.equals(voter());
     }
 
-    /** A secret ballot stands as an abstention until {@link org.hito.council.rule.SecretCount} knows better. */
+    /**
+     * The seat's input to the tally. A secret ballot counts as an abstention until {@link org.hito.council.rule.SecretCount}
+     * supplies the real votes.
+     */
     SeatStanding standing() {
         Ballot counted = counted();
         Vote unknown = voted() ? Vote.ABSTAIN : null;
@@ -197,14 +201,14 @@ public record RollSeat(
                 counted == null ? unknown : counted.vote());
     }
 
-    /** The same as if a seat that is there and has not voted had agreed. */
+    /** The seat's input to the tally, counting it as approving if it is present and has not voted. */
     SeatStanding agreeing() {
         return votesInRoom() && !voted()
                 ? new SeatStanding(position == Position.CHAIR, true, false, true, Vote.APPROVE)
                 : standing();
     }
 
-    /** What a counted ballot marks, where the item asks to choose. */
+    /** The options marked by the counted ballot, if the matter is a choice. */
     Stream<ChoicePolicy.Marks> marks() {
         return Stream.ofNullable(counted())
                 .map(it -> new ChoicePolicy.Marks(Set.copyOf(it.chosen()), position == Position.CHAIR));
@@ -214,7 +218,7 @@ public record RollSeat(
         return changed(attending, recusal, cast, claims);
     }
 
-    /** The same with a secret ballot of that person, or without one. */
+    /** Returns a copy with a secret ballot of that person, or with none for null. */
     RollSeat inSecret(@Nullable UUID person) {
         return new RollSeat(
                 seat,

@@ -36,8 +36,8 @@ import org.hito.platform.StateMoved;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a body on an item, with the seats, the rule and the text frozen when it opened. Its row is locked before any
- * change, and whether it is open is asked with the lock in hand.
+ * One vote of a body on a matter, with the seats, rule and text frozen when it opened. Lock its row before any change and
+ * before checking that it is open.
  */
 public final class Round {
 
@@ -51,8 +51,8 @@ public final class Round {
     private final SortedSet<Integer> withdrawnOptions = new TreeSet<>();
 
     /**
-     * @param secretVotes what was voted in secret, by nobody; null before the end, and where the vote is not secret
-     * @param stillOpen read as of an earlier day, and open today as well
+     * @param secretVotes the anonymous votes; null before the end, and if the vote is not secret
+     * @param stillOpen it is read as of a past date and is still open today
      */
     Round(Start start, List<RollSeat> roll, End end, Ballot.@Nullable InSecret secretVotes, boolean stillOpen) {
         this.stillOpen = stillOpen;
@@ -63,11 +63,11 @@ public final class Round {
     }
 
     /**
-     * What a round froze when it opened.
+     * The data frozen when a round opened.
      *
-     * @param ruleVersion version of the rule of the body
-     * @param consentUntil until when an objection keeps the point from being taken as approved, or null
-     * @param secret nobody learns who votes what, and until the end nothing is counted
+     * @param ruleVersion version of the body's rule
+     * @param consentUntil the deadline for objecting to approval by consent, or null
+     * @param secret the ballots are secret, and nothing is counted until the end
      */
     public record Start(
             UUID id,
@@ -83,10 +83,10 @@ public final class Round {
             boolean secret) {}
 
     /**
-     * How a round stands or ended.
+     * The status of a round and how it ended.
      *
-     * @param grounds of an adjournment or of a closing by hand
-     * @param until day on which an adjourned round is called again, or null until resumed by hand
+     * @param grounds the reason for an adjournment or a manual closing
+     * @param until the day on which an adjourned round is called again, or null if it is resumed manually
      * @param putOffTo the session to whose agenda a written vote was moved
      */
     public record End(
@@ -112,15 +112,15 @@ public final class Round {
     }
 
     /**
-     * What casting did.
+     * The result of casting a ballot.
      *
      * @param first the seat had not voted
-     * @param before the ballot that said something else, or null for a first one and in a secret vote
-     * @param changed false if the same was said again in the same way
+     * @param before the previous, different ballot; null for a first ballot and in a secret vote
+     * @param changed false if the same ballot was cast again in the same way
      */
     public record Cast(RollSeat seat, boolean first, @Nullable Ballot before, boolean changed) {}
 
-    /** Puts the ballot of the seat that this person holds or stands in for. */
+    /** Casts the ballot of the seat of which this person is the holder or substitute. */
     Cast cast(UUID person, Said said, Way way, Instant now) {
         takesBallotOf(person, now).require();
         said.mustAnswer(item().choice());
@@ -149,7 +149,7 @@ public final class Round {
         return new Cast(after, before == null, before == null || before.says(said) ? null : before, true);
     }
 
-    /** Leave to vote: of holder and substitute, the first who does is the one who may change the ballot. */
+    /** Permission to vote. Of holder and substitute, only the one who voted first may change the ballot. */
     Permission takesBallotOf(UUID person, Instant now) {
         return hears(person, now)
                 .unless(
@@ -160,7 +160,7 @@ public final class Round {
                         () -> new StateMoved("problem.seat-has-voted"));
     }
 
-    /** Leave to prepare the vote for such a seat: also while the item waits to be taken up again, at a session for instance. */
+    /** Permission to prepare a seat's vote. It is also granted while the matter is adjourned, for example to a session. */
     Permission prepares(UUID person, Instant now) {
         return held() ? seated(person) : hears(person, now);
     }
@@ -189,7 +189,7 @@ public final class Round {
                 .or(() -> seatFor(person).map(it -> "problem.no-longer-seated"));
     }
 
-    /** Leave to speak for a seat that one holds or stands in for: one that may vote, while ballots are taken. */
+    /** Permission to act for a seat that may vote, as its holder or substitute, while the round accepts ballots. */
     Permission hears(UUID person, Instant now) {
         return seated(person).and(running(now));
     }
@@ -201,17 +201,17 @@ public final class Round {
                 .unless(isOver(now), () -> new StateMoved("problem.round-over"));
     }
 
-    /** Takes the place of the same seat as it stood before. */
+    /** Replaces the roll's entry for the same seat. */
     public RollSeat put(RollSeat changed) {
         roll.replaceAll(seat -> seat.seat().equals(changed.seat()) ? changed : seat);
         return changed;
     }
 
     /**
-     * Notes which seats attend; in a session only. A director who sits there for a member is in the room and votes for nobody on an own
-     * item, so that the seat does not attend.
+     * Records which seats attend; in a session only. A director who attends for a member cannot vote on their own matter, so
+     * that seat counts as absent.
      *
-     * @param sitting who sits there now, by seat
+     * @param sitting the person now present for each seat
      */
     void attend(Map<UUID, UUID> sitting) {
         mustBeOpen();
@@ -223,21 +223,21 @@ public final class Round {
                 .isPresent()));
     }
 
-    /** The secret vote ends with a quorum: what was voted, in the order of a lot. */
+    /** Stores the unsealed votes, in random order, when a secret vote ends with a quorum. */
     void opened(List<Said> votes) {
         mustBeOpen();
         secretVotes = Ballot.InSecret.of(votes, null);
     }
 
-    /** Secret ballots that nobody can read any more were not cast. */
+    /** Treats secret ballots that can no longer be decrypted as not cast. */
     void withoutSecretBallots() {
         mustBeOpen();
         roll.replaceAll(seat -> seat.inSecret(null));
     }
 
     /**
-     * Closes with the count as it stands: resolved with a quorum, lapsed without. What a session leaves without a quorum
-     * stays with the body until it is called again.
+     * Closes the round with the current count: decided with a quorum, lapsed without one. A matter without a quorum in a
+     * session stays pending until the body is called again.
      */
     Tally close(EndedBy by, @Nullable String grounds, Instant now) {
         mustBeOpen();
@@ -253,7 +253,7 @@ public final class Round {
         return tally;
     }
 
-    /** It was to be carried without objection, silence did not carry it, and nobody was asked to vote: nothing is decided. */
+    /** Whether approval by consent was proposed but failed, and no ordinary vote followed. Nothing is decided then. */
     private boolean onlySilent(EndedBy by) {
         return consentUntil() != null && (by == EndedBy.SESSION || by == EndedBy.DEADLINE);
     }
@@ -266,23 +266,26 @@ public final class Round {
         end = new End(RoundStatus.HELD, now, EndedBy.ADJOURNED, null, grounds, until, null, null);
     }
 
-    /** An adjourned round waits for a session instead of a day. */
+    /** Makes an adjourned round wait for a session instead of a date. */
     void holdForSession() {
         mustBeHeld();
         end = new End(end.status(), end.at(), end.by(), null, end.grounds(), null, null, end.putOffTo());
     }
 
-    /** Put off, and not taken up again since. */
+    /** Whether the round is adjourned and has not been resumed. */
     public boolean held() {
         return end.status() == RoundStatus.HELD && end.resumedAt() == null;
     }
 
-    /** The call before had no quorum. Page, interface, history and minutes all say what the round itself froze. */
+    /** Whether the previous call had no quorum. Pages, the REST API, the history and minutes all use this frozen value. */
     public boolean isSecondCall() {
         return call().second();
     }
 
-    /** A call without a quorum is followed by a second one; what is put off in between, or is about to be, stays a second one. */
+    /**
+     * Whether the next round is a second call: after a call without a quorum, and after a second call that is or may still
+     * be adjourned.
+     */
     public boolean isFollowedBySecondCall() {
         return switch (end.status()) {
             case LAPSED -> !nobodyLeft();
@@ -298,13 +301,13 @@ public final class Round {
         }
     }
 
-    /** Notes that an adjourned round was followed by a new one. */
+    /** Records that an adjourned round was followed by a new one. */
     void resumed(Instant now) {
         mustBeHeld();
         end = new End(end.status(), end.at(), end.by(), null, end.grounds(), end.until(), now, end.putOffTo());
     }
 
-    /** @param grounds why the question was taken back, or null where the initiative ended */
+    /** @param grounds why the matter was withdrawn, or null if the initiative ended */
     void withdraw(@Nullable String grounds, Instant now) {
         mustBeOpen();
         end = new End(RoundStatus.WITHDRAWN, now, EndedBy.WITHDRAWN, null, grounds, null, null, null);
@@ -363,7 +366,7 @@ public final class Round {
         return conflicts;
     }
 
-    /** The time to vote has passed, whether or not somebody has closed the round since. */
+    /** Whether the deadline has passed, even if the round has not been closed yet. */
     boolean isOver(Instant now) {
         return now.isAfter(deadline());
     }
@@ -379,7 +382,7 @@ public final class Round {
         return choice == null ? counted() : choice.tally();
     }
 
-    /** The count if everybody who is there and has not voted agreed; they have to be enough in the room. */
+    /** The tally if every present member who has not voted approved. Enough members must be present. */
     public Tally ifSilentAgree() {
         return InRoom.asked(
                 POLICY.tally(
@@ -388,12 +391,12 @@ public final class Round {
                 roll);
     }
 
-    /** Seats that are there, may vote and have not. */
+    /** The seats that are present, may vote and have not voted. */
     List<RollSeat> silent() {
         return roll.stream().filter(it -> it.votesInRoom() && !it.voted()).toList();
     }
 
-    /** The count of an item that asks to choose, else null. */
+    /** The count of a choice, or null for a yes-or-no matter. */
     public @Nullable ChoiceCount choice() {
         Choice choice = item().choice();
         return choice == null
@@ -410,7 +413,7 @@ public final class Round {
                                         .toList());
     }
 
-    /** Names of what was chosen; null where the item is decided by yes or no, and until it is decided. */
+    /** The names of the winning options; null for a yes-or-no matter, and until it is decided. */
     public @Nullable List<String> chosen() {
         ChoiceCount choice = choice();
         return choice == null || end.outcome() == null ? null : choice.chosen();
@@ -435,12 +438,15 @@ public final class Round {
         return choice == null ? tally().verdict() : choice.verdict();
     }
 
-    /** What is still possible, or what came of it: the sentences that page, interface, history and minutes print. */
+    /**
+     * The sentences that explain the outcomes still possible, or the result. Pages, the REST API, the history and minutes
+     * all show them.
+     */
     public List<Reason> sentences() {
         return sentences(countIsSealed());
     }
 
-    /** @param sealed whether the count is kept from their reader */
+    /** @param sealed whether the count is hidden from the user */
     public List<Reason> sentences(boolean sealed) {
         return switch (end.status()) {
             case OPEN -> withMissingVoters(sealed ? tally().quorumOnly(whySealed()) : tally().reasons());
@@ -465,7 +471,7 @@ public final class Round {
                         .toList();
     }
 
-    /** The rule that it froze, as page, interface and proof tell it. */
+    /** Describes the frozen rule in sentences, for pages, the REST API and proofs. */
     public List<Reason> ruleInWords() {
         return secret() ? rule().inWordsOfSecretVote() : rule().inWords();
     }
@@ -477,8 +483,9 @@ public final class Round {
     }
 
     /**
-     * Until the closing not even the count is told; of a secret vote that ends without a decision it never is. Where only the count is
-     * told at once, that of an earlier day is not: held against who had voted by then, it would tell who voted what.
+     * Whether the count is hidden: until the closing if the rule says so, and for ever for a secret vote that ends without a
+     * decision. If the rule shows only the count, the count of a past date is hidden too, because comparing it with who had
+     * voted by then would reveal their votes.
      */
     public boolean countIsSealed() {
         if (secret()) {
@@ -487,7 +494,7 @@ public final class Round {
         return open() && (rule().ballotsShown() == BallotsShown.AT_CLOSING || stillOpen && !ballotsAreShown());
     }
 
-    /** Who voted what is told to everybody who sees the round. */
+    /** Whether everyone who sees the round may see who voted what. */
     public boolean ballotsAreShown() {
         return !open() || rule().ballotsShown() == BallotsShown.AT_ONCE;
     }
@@ -504,7 +511,10 @@ public final class Round {
         return roll.stream().filter(seat -> seat.isOf(person)).min(Comparator.comparing(RollSeat::vacated));
     }
 
-    /** The papers are closed to whoever has a conflict of interest, and to the substitute of such a seat. */
+    /**
+     * Whether the matter's documents are hidden from this person: the holder or substitute of a seat with a conflict of
+     * interest.
+     */
     public boolean papersClosedTo(UUID person) {
         return seatFor(person)
                 .map(RollSeat::recusal)
@@ -539,9 +549,10 @@ public final class Round {
     }
 
     /**
-     * Grounds of the counted ballots, in the order of the seats; of secret ones in the order of the alphabet, and without the vote.
+     * The reasons of the counted ballots, in seat order. Those of secret ballots are in alphabetical order and without the
+     * vote.
      *
-     * @param nobody what stands for the institution in a secret vote
+     * @param nobody the label that replaces the institution in a secret vote
      */
     public List<Remark> remarks(String nobody) {
         Stream<Remark> secret = secretGrounds().stream().map(it -> new Remark(nobody, null, it));
@@ -551,7 +562,7 @@ public final class Round {
         return Stream.concat(secret, known).toList();
     }
 
-    /** Grounds of secret ballots, apart from their votes. */
+    /** The reasons of secret ballots, separated from their votes. */
     public List<String> secretGrounds() {
         return secretVotes == null ? List.of() : secretVotes.grounds();
     }
@@ -593,12 +604,11 @@ public final class Round {
         return start.deadline();
     }
 
-    /** Nobody learns who votes what. */
     public boolean secret() {
         return start.secret();
     }
 
-    /** What was voted in secret, by nobody and in the order of a lot; null before a decision, and where the vote is not secret. */
+    /** The anonymous votes in random order; null before a decision, and if the vote is not secret. */
     public @Nullable List<Said> secretVotes() {
         return secretVotes == null ? null : secretVotes.votes();
     }

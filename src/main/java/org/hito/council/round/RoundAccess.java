@@ -20,7 +20,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.past.Past;
 import org.springframework.stereotype.Component;
 
-/** Who sees a round, and on which ones work is open. For anybody else a round does not exist. */
+/** Decides who may see a round and its documents, and whether voting on it can proceed. Users without access get "not found". */
 @Component
 public class RoundAccess implements ClosedDossiers {
 
@@ -51,7 +51,7 @@ public class RoundAccess implements ClosedDossiers {
         this.currentActor = currentActor;
     }
 
-    /** The round, if the acting person sees it. */
+    /** Returns the round if the current user may see it. */
     public Round visible(UUID id) {
         return past.there("council_round", "id", id, () -> past.ifOpenNow(() -> seen(known(id))));
     }
@@ -60,31 +60,31 @@ public class RoundAccess implements ClosedDossiers {
         return rounds.find(id).orElseThrow(() -> new NotFound("problem.round-not-found"));
     }
 
-    /** What a body is asked, if the acting person sees it. */
+    /** Returns the matter if the current user may see it. */
     public Item item(UUID id) {
         return rounds.item(id)
                 .filter(it -> sees(people.current(), it))
                 .orElseThrow(() -> new NotFound("problem.item-not-found"));
     }
 
-    /** The round with its row locked, if the acting person sees it. */
+    /** Locks and returns the round if the current user may see it. */
     public Round lock(UUID id) {
         return seen(rounds.lock(id));
     }
 
-    /** Bodies that the acting person chairs today. */
+    /** The bodies that the current user chairs today. */
     public Set<UUID> presided() {
         return bodies.chairedBy(currentActor.person());
     }
 
-    /** Votes rest while the initiative is on hold, and end with it. */
+    /** Fails if the matter's initiative is on hold or has ended. */
     public void mustBeAtWork(Item item) {
         if (item.initiative() != null) {
             initiatives.mustBeAtWork(item.initiative());
         }
     }
 
-    /** Refuses the papers of an item to whoever has a conflict of interest in its last round. */
+    /** Fails if the current user has a conflict of interest in the matter's latest round. */
     public void papersMustBeOpen(UUID item) {
         if (!papersOpen(item)) {
             throw new NotAllowed("problem.recused");
@@ -98,7 +98,7 @@ public class RoundAccess implements ClosedDossiers {
                 .isEmpty();
     }
 
-    /** The same for the dossiers of an initiative as a whole: its newest item tells. */
+    /** The same check for all dossiers of an initiative, based on its newest matter. */
     public void papersOfInitiativeMustBeOpen(UUID initiative) {
         if (areClosed(initiative)) {
             throw new NotAllowed("problem.recused");
@@ -110,22 +110,22 @@ public class RoundAccess implements ClosedDossiers {
         return papersClosed(initiative).all();
     }
 
-    /** What the acting person does not read of an initiative, for having a conflict of interest. */
+    /** Returns which of an initiative's documents are hidden from the current user by a conflict of interest. */
     public ClosedPapers papersClosed(UUID initiative) {
         return rounds.papersClosed(initiative, currentActor.person());
     }
 
-    /** The same of several, by their ids; about one that is left out no council was asked. */
+    /** The same for several initiatives, by id. Initiatives without any matter are left out. */
     public Map<UUID, ClosedPapers> papersClosed(Collection<UUID> initiatives) {
         return rounds.papersClosed(initiatives, currentActor.person());
     }
 
-    /** Items in whose last round the acting person is recused, whatever an earlier round says. */
+    /** Returns the matters in whose latest round the current user is recused, regardless of earlier rounds. */
     public Set<UUID> recusedFrom(Collection<UUID> items) {
         return rounds.recusedFrom(items, currentActor.person());
     }
 
-    /** Whether a body in which the acting person sits was ever asked about the project. */
+    /** Whether the project was ever submitted to a body of which the current user is a member. */
     public boolean wasAskedAbout(UUID project) {
         return rounds.areAbout(project, access.bodiesOf(currentActor.person()));
     }
@@ -137,12 +137,15 @@ public class RoundAccess implements ClosedDossiers {
         return round;
     }
 
-    /** Auditors read at once who voted what, whatever the rule tells others before the end; of a secret vote nobody does. */
+    /**
+     * Whether the user, as an auditor, sees who voted what before the end, regardless of the rule. Nobody does in a secret
+     * vote.
+     */
     public boolean audits(Round round) {
         return !round.secret() && people.current().has(Role.AUDITOR);
     }
 
-    /** The acting person may open the round. */
+    /** Whether the current user may open the round. */
     public boolean sees(Round round) {
         UUID person = currentActor.person();
         return round.seatFor(person).isPresent()
@@ -164,12 +167,12 @@ public class RoundAccess implements ClosedDossiers {
         return isSubmittingAdministrator(item, person) && !sees(people.current(), item) && !keeps(item, person);
     }
 
-    /** The person convened or keeps a session that has the item on its agenda, or had. */
+    /** Whether the person convened, or is secretary of, a session that has or had the matter on its agenda. */
     public boolean keeps(Item item, UUID person) {
         return rounds.isKept(item.id(), person);
     }
 
-    /** For a list of rounds of which {@link #keeps} is asked. */
+    /** Preloads {@link #keeps} for a list of matters. */
     void readKept(Collection<UUID> items) {
         rounds.readKept(items, currentActor.person());
     }

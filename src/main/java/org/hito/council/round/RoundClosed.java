@@ -9,10 +9,10 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A body has resolved an item. Published in the closing transaction, before the token of the process moves.
+ * Event: a body has decided a matter. Published in the closing transaction, before the process advances.
  *
- * @param remarks grounds of the ballots, in the order of the seats
- * @param conditions none unless the outcome carries conditions
+ * @param remarks the reasons given with the ballots, in seat order
+ * @param conditions empty unless the outcome carries conditions
  */
 public record RoundClosed(
         UUID round,

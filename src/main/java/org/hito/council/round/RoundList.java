@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rounds that the acting person sees, newest first, by key. */
+/**
+ * Lists and loads voting rounds. Lists contain only the rounds that the current user may see, newest first, with keyset
+ * paging.
+ */
 @Component
 public class RoundList {
 
@@ -30,7 +33,7 @@ public class RoundList {
 
     private static final String VISIBLE = "SELECT r.id" + SEEN;
 
-    /** Asked of one round after the other. */
+    /** The search condition, evaluated round by round. */
     private static final String FOUND =
             """
             (SELECT %s AND concat_ws(' ', i.search_title, (SELECT its.search_text FROM initiative_view its WHERE its.id = i.initiative)) LIKE ALL (:words)
@@ -50,7 +53,7 @@ public class RoundList {
         this.byWords = byWords;
     }
 
-    /** What is asked for: nulls leave a side open. */
+    /** A null component does not filter. */
     public record Filter(@Nullable UUID initiative, @Nullable UUID body, @Nullable RoundStatus status) {}
 
     public PageOf<Round> page(Filter filter, @Nullable String after, int limit) {
@@ -77,7 +80,7 @@ public class RoundList {
     /** An open round without its roll. */
     public record Open(UUID id, UUID item, UUID initiative, @Nullable Phase phase, Instant deadline) {}
 
-    /** Those of these initiatives. */
+    /** Returns the open rounds of these initiatives. */
     public List<Open> openIn(Collection<UUID> initiatives) {
         return scope.bind(jdbc.sql("SELECT r.id, r.item, i.initiative, i.phase, r.deadline" + SEEN
                         + " AND r.status = 'OPEN' AND i.initiative = ANY (:initiatives)"))
@@ -86,7 +89,7 @@ public class RoundList {
                 .list();
     }
 
-    /** The last ones that were closed since, in initiatives to whose teams the acting person belongs. */
+    /** Returns the latest rounds closed since this time, in the initiatives on whose teams the current user is. */
     public List<Round> decidedInMine(Instant since, int limit) {
         return rounds.all(scope.bind(jdbc.sql(VISIBLE
                         + " AND r.status = 'CLOSED' AND r.closed_at > :since AND EXISTS (SELECT 1 FROM " + Team.TODAY
@@ -98,7 +101,7 @@ public class RoundList {
                 .list());
     }
 
-    /** Open ones on whose roll the person is: those that miss that vote first, each by the day on which it ends. */
+    /** Returns the open rounds on whose roll the person is. Those that lack their vote come first, then by deadline. */
     public List<Round> openTo(UUID person, int limit) {
         return rounds.all(jdbc.sql(
                         """
@@ -112,8 +115,8 @@ public class RoundList {
     }
 
     /**
-     * What councils were asked, decided or not, by words of its title or initiative: the newest round of each item. Where many items
-     * have the word, the newest rounds are gone through until enough are found, and looked at no further.
+     * Searches matters, decided or not, by title or initiative, and returns the newest round of each. If many match, rounds
+     * are scanned from the newest until enough are found.
      */
     public List<Round> find(String text, int limit) {
         Candidates items = byWords.called(text);
@@ -131,32 +134,32 @@ public class RoundList {
         return rounds.all(found);
     }
 
-    /** The round; for whoever may see it. */
+    /** Returns the round; the caller checks access. */
     public Round get(UUID id) {
         return rounds.find(id).orElseThrow(() -> new NotFound("problem.round-not-found"));
     }
 
-    /** What is asked; for whoever may see the item. */
+    /** Returns the matter; the caller checks access. */
     public Item item(UUID id) {
         return rounds.item(id).orElseThrow(() -> new NotFound("problem.item-not-found"));
     }
 
-    /** The last round of an item; for whoever may see the item. */
+    /** Returns the latest round of a matter; the caller checks access. */
     public Optional<Round> last(UUID item) {
         return rounds.last(item);
     }
 
-    /** All that an item took, oldest first; for whoever may see the item. */
+    /** Returns all rounds of a matter, oldest first; the caller checks access. */
     public List<Round> ofItem(UUID item) {
         return rounds.of(item);
     }
 
-    /** These rounds, newest first; for whoever sees the session that votes on them. */
+    /** Returns these rounds, newest first; the caller checks access to their session. */
     public List<Round> all(List<UUID> ids) {
         return rounds.all(ids);
     }
 
-    /** All rounds on the matter of this one, other submissions of it included, newest first; for whoever sees the round. */
+    /** Returns all rounds on this round's matter, other submissions included, newest first; the caller checks access. */
     public List<Round> of(Round round) {
         return rounds.onMatterOf(round);
     }

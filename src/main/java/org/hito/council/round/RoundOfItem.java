@@ -14,19 +14,19 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** The few facts of an item's last round that its process asks for, each by one small question. */
+/** Small queries about the latest round of a matter, for its process. */
 @Component
 public class RoundOfItem {
 
     /**
-     * @param initiative null for an item that is about none
+     * @param initiative null for a matter without an initiative
      * @param project set for a project at a gate, else null
      * @param roll who may vote
      */
     public record Belonging(
             UUID body, @Nullable UUID initiative, @Nullable UUID project, Instant deadline, List<Sitting> roll) {
 
-        /** By seat, those who may vote for it. */
+        /** The people who may vote, by seat. */
         public Map<UUID, List<UUID>> voters() {
             return roll.stream().collect(Collectors.toMap(Sitting::seat, it -> Stream.of(it.holder(), it.substitute())
                     .flatMap(Stream::ofNullable)
@@ -53,7 +53,7 @@ public class RoundOfItem {
                 .single();
     }
 
-    /** Whether it is decided among several options and not by yes or no. */
+    /** Whether the matter is a choice among options rather than a yes-or-no question. */
     public boolean asksToChoose(UUID item) {
         return jdbc.sql("SELECT choice IS NOT NULL FROM council_item WHERE id = ?")
                 .param(item)
@@ -65,7 +65,7 @@ public class RoundOfItem {
         return belonging(item).deadline();
     }
 
-    /** When an adjourned item is called again by itself. */
+    /** When an adjourned matter is called again automatically. */
     public Instant calledAgain(UUID item) {
         return jdbc.sql("SELECT adjourned_until FROM council_round WHERE item = ? ORDER BY number DESC LIMIT 1")
                 .param(item)
@@ -75,7 +75,7 @@ public class RoundOfItem {
                 .orElse(CommunityCalendar.NEVER);
     }
 
-    /** What the items are called, by their ids. */
+    /** Returns the matters' titles by id. */
     public Map<UUID, String> titles(Collection<UUID> items) {
         return jdbc
                 .sql("SELECT id, title FROM council_item WHERE id = ANY (?)")

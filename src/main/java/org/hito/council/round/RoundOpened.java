@@ -4,5 +4,8 @@ import java.util.UUID;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
-/** A body was called on an item; {@code number} counts its rounds. Published in the opening transaction. */
+/**
+ * Event: a voting round was opened on a matter; {@code number} counts the matter's rounds. Published in the opening
+ * transaction.
+ */
 public record RoundOpened(UUID round, int number, UUID item, @Nullable UUID initiative, @Nullable Phase phase) {}

@@ -15,7 +15,7 @@ import org.hito.platform.NotAllowed;
 import org.hito.platform.Permission;
 import org.springframework.util.function.SingletonSupplier;
 
-/** What the acting person is to some rounds, read once for all of them, and nothing before it is asked for. */
+/** The current user's roles and permissions for a set of rounds. Each fact is loaded lazily, once for all rounds. */
 public final class RoundStanding {
 
     private final UUID person;
@@ -29,11 +29,11 @@ public final class RoundStanding {
     private final Map<UUID, Optional<Room>> rooms = new HashMap<>();
 
     /**
-     * @param chaired bodies that the person chairs today
-     * @param recused items in whose last round the person has a conflict of interest
-     * @param initiatives where the initiatives of the rounds stand
-     * @param successions of the items of the rounds
-     * @param audited whether the person reads who voted what before others do
+     * @param chaired bodies that the user chairs today
+     * @param recused matters in whose latest round the user has a conflict of interest
+     * @param initiatives the status of each round's initiative
+     * @param successions the superseded and superseding matters
+     * @param audited whether the user sees who voted what before others do
      */
     RoundStanding(
             UUID person,
@@ -66,18 +66,21 @@ public final class RoundStanding {
         return successions.obtain();
     }
 
-    /** The person has a conflict of interest, in this round or in the last one on its item, and reads no papers. */
+    /**
+     * Whether the user may not read the documents, because of a conflict of interest in this round or in the matter's latest
+     * one.
+     */
     public boolean papersClosed(Round round) {
         return round.papersClosedTo(person)
                 || recused.obtain().contains(round.item().id());
     }
 
-    /** Who voted what is told to the person. */
+    /** Whether the user may see who voted what. */
     public boolean readsBallots(Round round) {
         return round.ballotsAreShown() || audited.test(round);
     }
 
-    /** Not even the count is told to the person. */
+    /** Whether even the count is hidden from the user. */
     public boolean countIsSealed(Round round) {
         return round.countIsSealed() && !audited.test(round);
     }
@@ -104,7 +107,7 @@ public final class RoundStanding {
                 .orElseGet(() -> round.isChairedBy(person));
     }
 
-    /** Votes rest while the initiative is on hold, and end with it. */
+    /** Denies the permission if the round's initiative is on hold or has ended. */
     Permission worked(Round round, Permission permission) {
         UUID initiative = round.item().initiative();
         InitiativeStatus status = initiative == null || !permission.isGranted()

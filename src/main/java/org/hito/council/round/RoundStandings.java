@@ -41,7 +41,7 @@ public class RoundStandings implements SubjectLoader<RoundContext> {
         this.session = session;
     }
 
-    /** For one that is about to change, with its row locked. */
+    /** For a locked round that is about to change. */
     public RoundStanding of(Round round) {
         return of(List.of(round));
     }
@@ -49,7 +49,7 @@ public class RoundStandings implements SubjectLoader<RoundContext> {
     public RoundStanding of(Collection<Round> rounds) {
         Set<UUID> items = rounds.stream().map(round -> round.item().id()).collect(Collectors.toSet());
         if (rounds.stream().filter(Round::open).count() > 1) {
-            // what may be done on open ones asks it of each
+            // the permission checks of open rounds need this for each matter
             access.readKept(items);
         }
         return new RoundStanding(

@@ -2,7 +2,7 @@ package org.hito.council.round;
 
 import org.jspecify.annotations.Nullable;
 
-/** State of a round. Only an open one takes ballots; none of the others ever opens again, a new round does. */
+/** The status of a round. Only an open round accepts ballots. A round never reopens; a new round is opened instead. */
 public enum RoundStatus {
     OPEN,
     CLOSED,
@@ -10,7 +10,7 @@ public enum RoundStatus {
     LAPSED,
     WITHDRAWN;
 
-    /** As people call it: what a session left without a quorum stays with the body as something put off does, and is called otherwise. */
+    /** The status to display. A round without a quorum in a session is stored as adjourned but shown as lapsed. */
     public RoundStatus called(@Nullable EndedBy by) {
         return this == HELD && by == EndedBy.SESSION ? LAPSED : this;
     }

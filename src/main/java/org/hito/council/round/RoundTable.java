@@ -25,7 +25,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
-/** Reads rounds whole. A round that is to change is locked first. */
+/** Loads rounds with their rolls and ballots. Lock a round before changing it. */
 @Component
 public class RoundTable {
 
@@ -46,7 +46,7 @@ public class RoundTable {
             FROM council_round r JOIN council_item i ON i.id = r.item
             """;
 
-    /** Each seat looks its ballot up: for a page of rounds PostgreSQL would rather read all ballots. */
+    /** Looks up the ballot per seat: for a page of rounds, PostgreSQL would otherwise scan all ballots. */
     private static final String ROLL =
             """
             SELECT s.*, s.recusal AS recusal_kind, s.grounds AS recusal_grounds, s.recused_at AS recusal_at,
@@ -135,7 +135,7 @@ public class RoundTable {
                         .params(item.initiative(), String.valueOf(item.phase()), item.id()));
     }
 
-    /** It was a written vote that rests while its item stands on the agenda of a session. */
+    /** Whether the round is a written vote that was postponed to a session. */
     boolean isPutOffToSession(UUID round) {
         return jdbc.sql("SELECT put_off_to IS NOT NULL FROM council_round WHERE id = ?")
                 .param(round)
@@ -159,7 +159,10 @@ public class RoundTable {
                         .param(ids.toArray(UUID[]::new)));
     }
 
-    /** Items about the initiative, oldest first, and whether this person is recused in the last round of each: today, whatever day is read. */
+    /**
+     * Returns the initiative's matters, oldest first, and whether this person is recused in the latest round of each. It
+     * uses today's data even when a past date is read.
+     */
     ClosedPapers papersClosed(UUID initiative, UUID person) {
         return past.now(
                 () -> ReadOnce.read(new PapersOf(initiative, person), () -> papersClosed(List.of(initiative), person)
@@ -191,7 +194,7 @@ public class RoundTable {
 
     private record PapersOf(UUID initiative, UUID person) {}
 
-    /** Those of the items in whose last round this person is recused today. */
+    /** Returns those of the matters in whose latest round this person is recused today. */
     Set<UUID> recusedFrom(Collection<UUID> items, UUID person) {
         if (items.isEmpty()) {
             return Set.of();
@@ -231,7 +234,7 @@ public class RoundTable {
 
     private record Kept(UUID item, boolean kept) {}
 
-    /** The person convened or keeps a session that has the item on its agenda, or had. */
+    /** Whether the person convened, or is secretary of, a session that has or had the matter on its agenda. */
     boolean isKept(UUID item, UUID person) {
         return ReadOnce.read(new KeptBy(item, person), () -> kept(List.of(item), person).stream()
                         .findFirst())
@@ -239,7 +242,7 @@ public class RoundTable {
                 .orElse(false);
     }
 
-    /** For a page that asks {@link #isKept} of many items: it is read together. */
+    /** Preloads {@link #isKept} for many matters in one query. */
     void readKept(Collection<UUID> items, UUID person) {
         ReadOnce.all(items, it -> new KeptBy(it, person), Kept::item, several -> kept(several, person));
     }
@@ -296,7 +299,7 @@ public class RoundTable {
                 .list();
     }
 
-    /** All that any body was asked about an initiative, put off votes included. */
+    /** Returns all matters about an initiative, postponed ones included. */
     List<UUID> itemsOf(UUID initiative) {
         return jdbc.sql("SELECT id FROM council_item WHERE initiative = ?")
                 .param(initiative)
@@ -363,7 +366,7 @@ public class RoundTable {
         return rolls;
     }
 
-    /** Seats are read once the rows of their rounds are, so that no reader ever needs two connections. */
+    /** Seats are read after the rounds' rows, so that a caller never needs two connections. */
     private List<Round> rounds(StatementSpec query) {
         List<Unseated> rows = query.query(
                         (row, n) -> new Unseated(START.mapRow(row, n), END.mapRow(row, n), OPENED.mapRow(row, n)))
@@ -378,7 +381,7 @@ public class RoundTable {
                 .toList();
     }
 
-    /** Those that take ballots today, while an earlier day is read. */
+    /** Returns those of the rounds that are still open today, when a past date is read. */
     private Set<UUID> stillOpen(Set<UUID> rounds) {
         if (PastMoment.read() == null || rounds.isEmpty()) {
             return Set.of();

@@ -14,7 +14,7 @@ import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Moves the token of {@code council-approval} after the round has changed. */
+/** Advances the {@code council-approval} process, its timers and its tasks after a round has changed. */
 @Component
 public class RoundToken {
 
@@ -34,7 +34,7 @@ public class RoundToken {
         this.tasks = tasks;
     }
 
-    /** Calls the body on an item for the first time. */
+    /** Starts the process for a matter's first round. */
     void begin(UUID item, @Nullable UUID initiative) {
         Map<String, Object> facts = new HashMap<>();
         if (initiative != null) {
@@ -43,12 +43,12 @@ public class RoundToken {
         processes.start(PROCESS, item.toString(), facts);
     }
 
-    /** An adjourned item no longer comes back by itself. */
+    /** Suspends the timer that would call an adjourned matter again. */
     void waitsForSession(UUID item) {
         processes.moveTimer(PROCESS, item.toString(), ADJOURNMENT, CommunityCalendar.NEVER);
     }
 
-    /** The seat has done what its task asks for; completing it also asks whether the round is closed. */
+    /** Completes the seat's voting task, which also checks whether the round is closed. */
     public void seatDone(UUID item, UUID seat) {
         tasks.completeForSeat(item.toString(), seat);
     }
@@ -58,7 +58,7 @@ public class RoundToken {
         tasks.reassignSeat(item.toString(), seat.seat(), seat.representatives());
     }
 
-    /** Initiatives about which somebody is asked to vote, or to call a body again. */
+    /** Returns the initiatives that have an open task to vote or to call a body again. */
     public Set<UUID> asked() {
         return tasks.openAt(PROCESS, TASKS).stream()
                 .map(TaskRow::initiative)
@@ -66,7 +66,7 @@ public class RoundToken {
                 .collect(Collectors.toSet());
     }
 
-    /** Nobody is asked about these any more. A milestone, a year or a gate ends by the process that put it to the vote. */
+    /** Ends the processes of these matters. For a milestone, annual plan or gate, the calling process ends instead. */
     void withdrawn(List<UUID> items) {
         processes.end(PROCESS, items.stream().map(UUID::toString).toList());
     }
@@ -75,7 +75,7 @@ public class RoundToken {
         processes.tell("council.round-closed", PROCESS, item.toString(), Map.of());
     }
 
-    /** False where nothing waits for it any more. */
+    /** Returns false if no process is waiting for the round any more. */
     boolean roundResumed(UUID item) {
         return processes.tell("council.round-resumed", PROCESS, item.toString(), Map.of());
     }

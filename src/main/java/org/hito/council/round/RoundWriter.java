@@ -11,7 +11,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes what changed in a round, and nothing else. */
+/** Writes changes to matters, rounds and ballots, updating only what changed. */
 @Component
 public class RoundWriter {
 
@@ -25,7 +25,7 @@ public class RoundWriter {
         this.sealed = sealed;
     }
 
-    /** @param onlyInSession whether it is never asked in writing */
+    /** @param onlyInSession whether it may be decided only in a session */
     void add(Item item, boolean onlyInSession) {
         jdbc.update(
                 """
@@ -126,7 +126,7 @@ public class RoundWriter {
                 timestamp(ballot.withdrawnAt()));
     }
 
-    /** In clear only that the seat has voted, and who did it; who votes again leaves no trace of it. */
+    /** Stores a secret ballot. Only the seat and the voter are stored in clear text; changing the vote leaves no trace. */
     void putInSecret(Round round, RollSeat seat, Said said, Instant now) {
         jdbc.update(
                 """
@@ -140,14 +140,14 @@ public class RoundWriter {
         sealed.put(round.id(), seat.seat(), json.writeValueAsString(said));
     }
 
-    /** What was voted in secret, in the order of a lot; what cannot be read is missing. */
+    /** Decrypts the secret ballots and returns them in random order, without the unreadable ones. */
     List<Said> open(Round round) {
         return sealed.open(round.id()).stream()
                 .map(it -> json.readValue(it, Said.class))
                 .toList();
     }
 
-    /** The ballots of a secret vote count no more: nobody can read them. */
+    /** Withdraws the ballots of a secret vote that can no longer be decrypted. */
     void withdrawSecretBallots(Round round, Instant now) {
         jdbc.update(
                 "UPDATE council_ballot SET withdrawn_at = ? WHERE round = ? AND vote IS NULL",
@@ -170,7 +170,7 @@ public class RoundWriter {
         }
     }
 
-    /** That person speaks for nobody any more in the round; a ballot that is cast stands. */
+    /** Removes the person as a substitute in this round. A ballot already cast remains valid. */
     public void withoutSubstitute(Round round, UUID person) {
         round.roll().stream()
                 .filter(it -> person.equals(it.substitute()) && !it.votedBySubstitute())
@@ -234,7 +234,10 @@ public class RoundWriter {
                 claim.id());
     }
 
-    /** Stores how the round ended; the count is kept as it was then, and of a secret vote nothing that would tell who voted what. */
+    /**
+     * Stores how the round ended, with its count at that time. For a secret vote it stores nothing that would reveal who
+     * voted what.
+     */
     void end(Round round) {
         Round.End end = round.end();
         jdbc.update(

@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What the fate of an initiative does to its open rounds. */
+/** Withdraws an initiative's open rounds when it closes, and extends their deadlines when it resumes after a hold. */
 @Component
 public class RoundsOfInitiative {
 
@@ -39,20 +39,20 @@ public class RoundsOfInitiative {
         this.clock = clock;
     }
 
-    /** Locks the open rounds; called before the initiative itself is locked, so that nobody waits in a circle. */
+    /** Locks the open rounds. Call it before locking the initiative, to avoid a deadlock. */
     @Transactional(propagation = Propagation.MANDATORY)
     public List<Round> lockOpen(UUID initiative) {
         return locked(initiative);
     }
 
-    /** Whatever ended it: a rejected milestone leaves other questions open, too. */
+    /** Applies to every kind of closure: a rejected milestone can also leave other matters open. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeClosed event) {
         end(event.initiative());
     }
 
-    /** Open votes are withdrawn, and nobody is asked for one any more. */
+    /** Withdraws the open votes and ends their tasks. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void end(UUID initiative) {
         Instant now = clock.instant();
@@ -64,14 +64,14 @@ public class RoundsOfInitiative {
         token.withdrawn(rounds.itemsOf(initiative));
     }
 
-    /** A written vote is open on it, so that whoever asked can still take the question back. */
+    /** Whether a written vote is open on the matter, so that its submitter can still withdraw it. */
     public boolean canBeTakenBack(UUID item) {
         return rounds.last(item)
                 .filter(it -> it.open() && !it.call().inSession())
                 .isPresent();
     }
 
-    /** Ends the written vote on a question that told something wrongly; votes that were cast stay on record. */
+    /** Withdraws the written vote on a matter that contained an error. Ballots already cast stay on record. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void takeBack(UUID item, String grounds) {
         Round round = rounds.lockLast(item).orElseThrow();
@@ -81,12 +81,12 @@ public class RoundsOfInitiative {
         token.withdrawn(List.of(item));
     }
 
-    /** Whether a body has had a plan or a report of its years before it. */
+    /** Whether an annual plan or report of the initiative was ever submitted to a body. */
     public boolean askedAboutYears(UUID initiative) {
         return rounds.isAskedAbout(initiative, ItemKind.YEAR);
     }
 
-    /** The time on hold is given back, up to the end of a working day. */
+    /** Extends each deadline by the time on hold, rounded up to the end of a working day. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeResumed event) {

@@ -12,16 +12,19 @@ import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Locks the texts of one vote and names each by a handle that only the key finds again from its seat. */
+/** Encrypts the ballots of one secret vote. Each is stored under a handle that can be derived from its seat only with the key. */
 final class Seal {
 
-    /** Bytes: one half locks, the other makes the handles. */
+    /** The key length in bytes: one half encrypts, the other derives the handles. */
     static final int KEY = 64;
 
     private static final int NONCE = 12;
     private static final int TAG = 128;
 
-    /** All texts but the very long ones are equally long, so that their length does not tell a plain yes from grounds. */
+    /**
+     * Ballots are padded to this size, so that their length does not reveal whether they contain reasons. Only very long
+     * ones are larger.
+     */
     private static final int BLOCK = 8192;
 
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -60,7 +63,7 @@ final class Seal {
         }
     }
 
-    /** Empty where another key closed it, or somebody changed it since. */
+    /** Returns empty if the ballot was encrypted with another key or has been altered. */
     Optional<String> open(String handle, byte[] closed) {
         try {
             byte[] plain = cipher(Cipher.DECRYPT_MODE, Arrays.copyOf(closed, NONCE), handle)

@@ -17,8 +17,8 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.stereotype.Component;
 
 /**
- * A key for each secret vote, in a file of its own that ends with the vote. The database never has it, so that no copy of the
- * database alone, and none that is made later, tells who voted what.
+ * Stores the key of each secret vote in its own file, which is deleted when the vote ends. The key is never in the database,
+ * so neither a database copy alone nor any later copy reveals who voted what.
  */
 @Component
 class SealKeys {

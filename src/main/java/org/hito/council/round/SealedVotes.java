@@ -18,7 +18,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** What was said in votes that are secret and not over. Whoever calls has locked the round. */
+/** Stores the encrypted ballots of secret votes that are still open. The caller has locked the round. */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 public class SealedVotes {
@@ -33,7 +33,7 @@ public class SealedVotes {
         this.keys = keys;
     }
 
-    /** Takes the place of what the seat said before, of which nothing stays. */
+    /** Replaces the seat's previous ballot without leaving a trace. */
     public void put(UUID round, UUID seat, String said) {
         Idempotency.inputIsSecret();
         Seal seal = keys.of(round).orElseGet(() -> begin(round));
@@ -47,7 +47,10 @@ public class SealedVotes {
                 .update();
     }
 
-    /** Where others have voted already, their key lies elsewhere, and with a second one nobody could open both. */
+    /**
+     * Creates the vote's key. Fails if ballots exist already: their key is stored elsewhere, and with two keys nobody could
+     * decrypt them all.
+     */
     private Seal begin(UUID round) {
         boolean begun = jdbc.sql("SELECT EXISTS (SELECT 1 FROM council_sealed_vote WHERE round = ?)")
                 .param(round)
@@ -59,14 +62,14 @@ public class SealedVotes {
         return keys.make(round);
     }
 
-    /** The seat does not vote any more. */
+    /** Removes the ballot of a seat that no longer votes. */
     public void remove(UUID round, UUID seat) {
         keys.of(round).ifPresent(seal -> jdbc.sql("DELETE FROM council_sealed_vote WHERE handle = ?")
                 .param(seal.handle(seat))
                 .update());
     }
 
-    /** All that can be read, in the order of a lot. */
+    /** Returns all ballots that can be decrypted, in random order. */
     public List<String> open(UUID round) {
         Optional<Seal> seal = keys.of(round);
         List<String> opened = new ArrayList<>(jdbc
@@ -81,7 +84,7 @@ public class SealedVotes {
         return opened;
     }
 
-    /** The vote is over: what lay here goes with it, and the key as soon as that is sure. */
+    /** Deletes the ballots of a finished vote, and its key after the commit. */
     public void destroy(UUID round) {
         jdbc.sql("DELETE FROM council_sealed_vote WHERE round = ?").param(round).update();
         TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
@@ -92,7 +95,7 @@ public class SealedVotes {
         });
     }
 
-    /** Whoever was stopped between the end of a vote and that of its key does it now. */
+    /** At startup, deletes keys left over because the server stopped between the end of a vote and the deletion of its key. */
     @EventListener(ApplicationReadyEvent.class)
     @Transactional
     public void destroyLeftOver() {

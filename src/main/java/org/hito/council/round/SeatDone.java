@@ -3,7 +3,7 @@ package org.hito.council.round;
 import java.time.Instant;
 import org.springframework.stereotype.Component;
 
-/** Lets the process follow a seat that has left the bases: its task goes, and the round closes if nothing is left open. */
+/** Updates the process after a recusal: removes the seat's voting task, and closes the round if its outcome is now certain. */
 @Component
 class SeatDone {
 

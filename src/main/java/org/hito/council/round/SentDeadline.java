@@ -7,12 +7,12 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When a written vote closes.
+ * The request body that sets when a written vote closes.
  *
  * @param date the day
- * @param time in 24 hours, as the clocks of the community show it; the end of the day if it is left out
+ * @param time in 24-hour format, in the community's time zone; the end of the day if omitted
  * @param grounds why it moves; optional
- * @param others keys that the act does not take
+ * @param others unknown keys
  */
 public record SentDeadline(
         @Nullable String date,

@@ -7,10 +7,10 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A conflict of interest as it is sent.
+ * The request body that declares or claims a conflict of interest.
  *
- * @param seat of another member, who is claimed to have it; without it, one's own is declared
- * @param others keys that have no place in it
+ * @param seat the seat of another member who is claimed to have it; if omitted, the user declares their own
+ * @param others unknown keys
  */
 public record SentRecusal(
         @Nullable String grounds,

@@ -7,10 +7,10 @@ import org.hito.command.ExtraKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a claimed conflict of interest is ruled.
+ * The request body that rules on a claimed conflict of interest.
  *
- * @param ruling upheld, the seat leaves the round
- * @param others keys that have no place in it
+ * @param ruling if upheld, the seat is recused from the round
+ * @param others unknown keys
  */
 public record SentRuling(
         @Schema(allowableValues = {"UPHELD", "DISMISSED"}) @Nullable String ruling,

@@ -18,8 +18,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The rounds of a session: one per point, opened over whoever is there, voted on devices or by hand, and counted. Whoever
- * calls has locked the session and asked who may do it.
+ * Opens, records and counts the rounds of a session: one per agenda item, among those present, voted on devices or by show
+ * of hands. The caller has locked the session and checked the permission.
  */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
@@ -56,7 +56,7 @@ public class SessionRounds {
         this.clock = clock;
     }
 
-    /** Refuses an item that cannot be opened now, and keeps others from moving it. */
+    /** Fails if the matter cannot be opened now, and locks it against other changes. */
     public void mustWait(UUID itemId) {
         Item item = rounds.item(itemId).orElseThrow(() -> new NotFound("problem.item-not-found"));
         Optional<Round> before = rounds.lockLast(itemId);
@@ -67,10 +67,10 @@ public class SessionRounds {
     }
 
     /**
-     * Takes an item up that {@link #mustWait waits}. With too few seats present for a quorum the round ends at once, and
-     * the item stays with the body.
+     * Opens a round on a matter that {@link #mustWait waits}. If too few seats are present for a quorum, the round ends at
+     * once and the matter stays pending.
      *
-     * @param sitting who sits there now, by seat
+     * @param sitting the person now present for each seat
      */
     public Round open(UUID itemId, Map<UUID, UUID> sitting) {
         Item item = rounds.item(itemId).orElseThrow();
@@ -93,12 +93,11 @@ public class SessionRounds {
         return round;
     }
 
-    /** The round with its row locked. */
     public Round lock(UUID round) {
         return rounds.lock(round);
     }
 
-    /** Counts what was voted; without a quorum the item stays with the body. */
+    /** Counts the votes; without a quorum the matter stays pending. */
     public void count(UUID id) {
         Round round = rounds.lock(id);
         access.mustBeAtWork(round.item());
@@ -110,7 +109,7 @@ public class SessionRounds {
         token.roundClosed(round.item().id());
     }
 
-    /** Writes down what a person showed by hand. The task of the seat stays, so that its holder may still say otherwise. */
+    /** Records a person's vote by show of hands. The seat's task stays open, so that its holder can still vote differently. */
     public void showHand(UUID id, UUID person, Said said) {
         Round round = rounds.lock(id);
         access.mustBeAtWork(round.item());

@@ -116,7 +116,7 @@ public class SetDeadline implements InputCommand<RoundContext, SentDeadline, Non
         return None.NONE;
     }
 
-    /** For what a session leaves to a written vote: whoever leaves it out, and was asked for leave to, says until when. */
+    /** Sets the deadline of a matter that a session passes to a written vote. The caller has checked the permission. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void ofLeftOut(UUID item, Instant deadline) {
         Round round = rounds.lockLast(item).orElseThrow(() -> new NotFound("problem.round-not-found"));
@@ -148,7 +148,7 @@ public class SetDeadline implements InputCommand<RoundContext, SentDeadline, Non
         return calendar.dayOf(days.endOfWorkingDay(rule.workingDaysOpen(), clock.instant()));
     }
 
-    /** What the rule allows; a vote that rested with its initiative keeps the days that it was given for it. */
+    /** The latest deadline that the rule allows. A vote retains any extension that it got while its initiative was on hold. */
     private Instant latest(Round round) {
         Instant ruled = days.endOfWorkingDay(round.rule().workingDaysOpen(), round.openedAt());
         return ruled.isAfter(round.deadline()) ? ruled : round.deadline();

@@ -107,7 +107,7 @@ class UpdateRolls {
         }
     }
 
-    /** Everyone who has voted is notified, so that the notice reveals no ballot. */
+    /** Everyone who has voted is notified, so that the notification reveals no ballot. */
     private void notifyVoters(Round round) {
         Set<String> voters = round.roll().stream()
                 .filter(RollSeat::voted)

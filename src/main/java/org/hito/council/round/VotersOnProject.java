@@ -8,7 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Component;
 
-/** Who has a seat in the rounds about a project that are open, recused ones and substitutes too: none of them may become its author. */
+/**
+ * Finds everyone with a seat in the open rounds on a project, including recused members and substitutes. None of them may
+ * become its author.
+ */
 @Component
 public class VotersOnProject {
 

@@ -17,7 +17,7 @@ public final class VotesLeft {
 
     private VotesLeft() {}
 
-    /** The count if all these seats vote and no other one does; what they say does not matter to the quorum. */
+    /** The tally if exactly these seats vote; how they vote does not affect the quorum. */
     public static Tally atMost(Round round, Predicate<RollSeat> voting) {
         return POLICY.tally(
                 round.rule(),
@@ -45,7 +45,7 @@ public final class VotesLeft {
         return outcome == Outcome.APPROVED || outcome == Outcome.APPROVED_WITH_CONDITIONS;
     }
 
-    /** Why a vote in writing ends without a quorum although it is open; null while it can still have one. */
+    /** Explains why an open written vote can no longer reach a quorum; null while it still can. */
     public static @Nullable Reason missing(Round round) {
         if (!round.open() || round.call().inSession() || round.tally().quorum()) {
             return null;

@@ -1,5 +1,6 @@
 /**
- * One numbered asking of an item: frozen roll, rule and text, ballots and their end. Owns the model {@code council-approval}.
+ * Voting rounds. A round is one numbered vote on a matter, with a frozen voter roll, rule and text, its ballots and its
+ * result. Owns the process model {@code council-approval}.
  */
 @NamedInterface("round")
 @NullMarked

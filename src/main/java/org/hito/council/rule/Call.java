@@ -1,10 +1,10 @@
 package org.hito.council.rule;
 
 /**
- * How a body is called on an item.
+ * How a vote is called: in a session or in writing, and as a first or second call.
  *
- * @param inSession at a session, where presence counts; otherwise in a written vote
- * @param second the call before lapsed without a quorum
+ * @param inSession at a session, where presence counts; otherwise a written vote
+ * @param second the previous call lapsed without a quorum
  */
 public record Call(boolean inSession, boolean second) {
 

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a body is asked to choose among, fixed when it is asked.
+ * The candidates or options among which a body chooses, fixed at submission.
  *
- * @param options known by their place, from 1
+ * @param options identified by their position, from 1
  * @param places how many are chosen, and how many a ballot may mark
- * @param chairFrom first day on which the elected person chairs the body, or null where nothing follows by itself
+ * @param chairFrom the winner's first day as chair of the body, or null if this is not an election of the chair
  */
 public record Choice(List<Option> options, int places, ChosenBy by, Tie tie, @Nullable LocalDate chairFrom) {
 
@@ -48,7 +48,7 @@ public record Choice(List<Option> options, int places, ChosenBy by, Tie tie, @Nu
         return numbers.stream().map(it -> option(it).name()).toList();
     }
 
-    /** The same in one line. */
+    /** Returns the options' names in one line. */
     public String named(Collection<Integer> numbers) {
         return names(numbers).stream().collect(Collectors.joining("; "));
     }

@@ -11,11 +11,11 @@ import org.hito.council.rule.ChoicePolicy.Marks;
 import org.hito.council.rule.ChoicePolicy.Result;
 
 /**
- * A choice counted at one moment. Every ballot may change who is chosen, so a round on it never closes before all have voted or time
- * is up.
+ * The count of an election or choice at one moment. Any ballot may change the winners, so its round never closes before all
+ * have voted or the deadline has passed.
  *
  * @param withdrawn the numbers of the candidates who left the ballot
- * @param tally the same in the terms of any round: approved if something was chosen, else returned
+ * @param tally the equivalent ordinary tally: approved if anything was chosen, otherwise returned
  */
 public record ChoiceCount(Choice choice, List<Integer> withdrawn, Result result, Tally tally) {
 
@@ -56,15 +56,15 @@ public record ChoiceCount(Choice choice, List<Integer> withdrawn, Result result,
                 List.copyOf(reasons));
     }
 
-    /** Names of what is chosen with a quorum, the most voted first. */
+    /** The names of the winning options, most votes first; empty without a quorum. */
     public List<String> chosen() {
         return tally.outcome() == Outcome.APPROVED ? choice.names(result.chosen()) : List.of();
     }
 
     /**
-     * Who was elected to the chair of the body.
+     * The elected chair of the body.
      *
-     * @param from first day: the one that the question named, and never before the day after the decision
+     * @param from the first day named in the matter, but never before the day after the decision
      */
     public record Chair(Choice.Option candidate, LocalDate from) {
 
@@ -73,7 +73,7 @@ public record ChoiceCount(Choice choice, List<Integer> withdrawn, Result result,
         }
     }
 
-    /** Empty where nobody was chosen, or what was chosen is not who chairs. */
+    /** Returns empty if nobody was chosen or this is not an election of the chair. */
     public Optional<Chair> chair(LocalDate decided) {
         LocalDate named = choice.chairFrom();
         if (named == null || tally.outcome() != Outcome.APPROVED) {

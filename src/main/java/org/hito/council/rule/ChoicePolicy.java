@@ -7,28 +7,31 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Counts marks and says who is chosen. A quorum is asked elsewhere, by the same rule as for any other vote. */
+/**
+ * Counts the ballots of an election or choice and determines the winners. The quorum is checked elsewhere, as for any other
+ * vote.
+ */
 public final class ChoicePolicy {
 
     /**
      * A ballot.
      *
-     * @param options the numbers that it marks; none in a blank one
-     * @param chair it is that of the chair
+     * @param options the numbers that it marks; empty for a blank vote
+     * @param chair whether it is the chair's ballot
      */
     public record Marks(Set<Integer> options, boolean chair) {}
 
     /**
      * @param votes of each option, in their order
-     * @param chosen numbers of the options chosen, the most voted first
-     * @param tied numbers of those that equal votes keep from a place
+     * @param chosen numbers of the winning options, most votes first
+     * @param tied numbers of the options that missed a place because of a tie
      */
     public record Result(List<Integer> votes, List<Integer> chosen, List<Integer> tied) {}
 
     /**
      * @param withdrawn options that cannot be chosen; their votes still count as cast
-     * @param majority what the rule of the body asks for
-     * @param base what it is a share of
+     * @param majority the majority that the body's rule requires
+     * @param base the number of which the majority is a share
      */
     public Result count(
             Choice choice, Collection<Integer> withdrawn, Measure majority, int base, Collection<Marks> ballots) {

@@ -1,9 +1,9 @@
 package org.hito.council.rule;
 
-/** What it takes to be chosen. */
+/** What an option needs to win an election or choice. */
 public enum ChosenBy {
     /** More votes than the others. */
     MOST_VOTES,
-    /** Besides, the majority that the rule of the body asks for. */
+    /** The most votes, and also the majority that the body's rule requires. */
     MAJORITY
 }

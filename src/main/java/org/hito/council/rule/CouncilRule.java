@@ -8,22 +8,23 @@ import org.hito.platform.BadInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The voting rule of a body, frozen into a round when it opens. The source gives no voting rule, so all of it is a
- * setting.
+ * The voting rule of a body, frozen into a round when it opens. The Chamber's method defines no voting rule, so all of it is
+ * configurable.
  *
- * @param pack the rule pack that it follows or was made from
+ * @param pack the rule pack that it follows or was derived from
  * @param quorum share or count of the filled, not recused seats
- * @param writtenByAll a written vote holds only if every seat has voted
- * @param secondCallQuorum quorum once a call has lapsed, or null for the same one
- * @param minimumApprovals ballots in favour that an approval takes besides the threshold; 0 for none
- * @param maximumRejections more rejections than these keep an approval from carrying; null for no limit
- * @param tieBreakByChair exactly the share counts as carried if the ballot of the chair is part of it
+ * @param writtenByAll a written vote is valid only if every seat has voted
+ * @param secondCallQuorum the quorum after a call has lapsed, or null for the same one
+ * @param minimumApprovals ballots in favour that an approval needs in addition to the threshold; 0 for none
+ * @param maximumRejections more rejections than this block an approval; null for no limit
+ * @param tieBreakByChair exactly the share is enough if it includes the chair's ballot
  * @param noticeDays working days between convening a session and holding it
- * @param shortNotice the chair may convene with less notice, or add to an agenda late, giving grounds
- * @param conditionsBy who waives a condition of an approval
- * @param choicesInWriting elections and other choices are not kept to sessions
- * @param secretBallot whoever puts a matter to the vote may ask for a secret one
- * @param waitForAllPresent a vote at a session stays open until everyone present has voted or it is counted; null if it was left out
+ * @param shortNotice the chair may convene with less notice, or add to an agenda late, by giving a reason
+ * @param conditionsBy who may waive a condition of an approval
+ * @param choicesInWriting elections and other choices may also be voted on in writing
+ * @param secretBallot the person who puts a matter to the vote may ask for a secret ballot
+ * @param waitForAllPresent a vote at a session stays open until everyone present has voted or it is counted; null if it was
+ *     left out
  */
 public record CouncilRule(
         String pack,
@@ -105,7 +106,10 @@ public record CouncilRule(
                 false);
     }
 
-    /** The pack <i>simple</i> with shares of one's own; only the body waives a condition: ours, where the source says nothing. */
+    /**
+     * The pack <i>simple</i> with custom shares. Only the body waives a condition; this is Hito's own choice, as the method
+     * is silent on it.
+     */
     public CouncilRule(String pack, Measure quorum, Measure threshold, boolean tieBreakByChair, int workingDaysOpen) {
         this(
                 pack,
@@ -126,7 +130,7 @@ public record CouncilRule(
                 WaivedBy.BODY);
     }
 
-    /** Whatever is left out is as the pack has it, so rules written before a setting existed keep their meaning. */
+    /** Omitted settings take the pack's value, so rules written before a setting existed retain their meaning. */
     @JsonCreator
     static CouncilRule of(
             @JsonProperty("pack") @Nullable String pack,
@@ -183,7 +187,10 @@ public record CouncilRule(
         return value == null ? Objects.requireNonNull(otherwise) : value;
     }
 
-    /** As it holds for a secret vote: nothing is shown before the end, and nobody knows a ballot of the chair that could break a tie. */
+    /**
+     * The rule for a secret vote: nothing is shown before the end, and the chair's ballot is unknown, so it cannot break a
+     * tie.
+     */
     CouncilRule inSecret() {
         return with(false, BallotsShown.AT_CLOSING, waitForAllPresent());
     }
@@ -240,7 +247,7 @@ public record CouncilRule(
         };
     }
 
-    /** What a call needs among so many filled, not recused seats. */
+    /** The quorum that a call needs with this many filled, not recused seats. */
     public int quorumOf(int seats, Call call) {
         return writtenByAll && !call.inSession()
                 ? Math.max(1, seats)
@@ -257,17 +264,17 @@ public record CouncilRule(
         return call.second() && secondCallQuorum != null ? secondCallQuorum : quorum;
     }
 
-    /** The rule as a member reads it, and where it comes from. */
+    /** Describes the rule and its origin in sentences. */
     public List<Reason> inWords() {
         return RuleWords.of(this);
     }
 
-    /** The same as it holds for a secret vote. */
+    /** Describes the rule as it applies to a secret vote. */
     public List<Reason> inWordsOfSecretVote() {
         return RuleWords.ofSecretVote(inSecret());
     }
 
-    /** Changed from the pack that it names. */
+    /** Whether the rule differs from its pack. */
     public boolean adapted() {
         return RulePack.find(pack)
                 .filter(own -> own.rule().equals(withWaitForAllPresent(false)))

@@ -5,7 +5,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Ballots by vote, which is all that an outcome depends on besides the ballot of the chair. */
+/** The number of ballots for each kind of vote, and the chair's vote. An outcome depends on nothing else. */
 final class Count {
 
     private final int seats;
@@ -89,17 +89,17 @@ final class Count {
         return map;
     }
 
-    /** Present seats that may vote, those that have voted among them. */
+    /** The present seats that may vote, including those that have voted. */
     int present() {
         return present;
     }
 
-    /** The count after so many more equal ballots; the ballot of the chair comes last. */
+    /** The count after adding this many equal ballots; the chair's ballot comes last. */
     Count plus(int ballots, Vote vote) {
         return plus(ballots, vote, ballots == uncast());
     }
 
-    /** The same with or without the ballot of the chair among them; seats that are present vote before absent ones come. */
+    /** The same, with or without the chair's ballot among them. Present seats are assumed to vote before absent ones. */
     Count plus(int ballots, Vote vote, boolean chairAmong) {
         int[] more = votes.clone();
         more[vote.ordinal()] += ballots;

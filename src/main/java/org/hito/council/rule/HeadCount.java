@@ -1,6 +1,6 @@
 package org.hito.council.rule;
 
-/** At least so many, whatever the size of the body. */
+/** A quorum or majority given as a fixed minimum number, whatever the size of the body. */
 public record HeadCount(int heads) implements Measure {
 
     static final int MOST = 999;

@@ -2,18 +2,18 @@ package org.hito.council.rule;
 
 import com.fasterxml.jackson.annotation.JsonValue;
 
-/** How many it takes: more than an exact share or at least that share, or a head count that has to be met. */
+/** The size of a quorum or majority: a share to exceed or reach, or a fixed head count. */
 public sealed interface Measure permits Share, HeadCount {
 
     boolean isMetBy(int count, int total);
 
-    /** Exactly at the edge, where a chair may break the tie; a head count has no such edge. */
+    /** Whether the count equals the share exactly, so that a chair may break the tie. Never true for a head count. */
     boolean isTiedBy(int count, int total);
 
     /** The smallest count that meets it. */
     int fewest(int total);
 
-    /** As it is written and read: {@code 1/2}, {@code >=2/3} or {@code 4}. */
+    /** The text form: {@code 1/2}, {@code >=2/3} or {@code 4}. */
     @JsonValue
     String text();
 

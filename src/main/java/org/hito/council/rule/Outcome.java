@@ -1,6 +1,6 @@
 package org.hito.council.rule;
 
-/** What a round with a quorum resolves. */
+/** The result of a round that had a quorum. */
 public enum Outcome {
     APPROVED(Vote.APPROVE),
     APPROVED_WITH_CONDITIONS(Vote.APPROVE_WITH_CONDITIONS),
@@ -13,7 +13,7 @@ public enum Outcome {
         this.vote = vote;
     }
 
-    /** The ballot that speaks for this outcome. */
+    /** The vote that supports this outcome. */
     public Vote vote() {
         return vote;
     }

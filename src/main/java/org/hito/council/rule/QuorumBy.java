@@ -1,6 +1,6 @@
 package org.hito.council.rule;
 
-/** What makes a quorum; in a written vote both are the same. */
+/** Whether a quorum counts ballots or seats present; in a written vote both are the same. */
 public enum QuorumBy {
     BALLOTS,
     PRESENCE

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import org.springframework.context.MessageSource;
 
-/** A sentence kept as its text key and arguments, so that page, trail and minutes print the same one in any language. */
+/**
+ * A sentence about a rule or a count, stored as a message key and arguments, so that pages, the audit log and minutes show
+ * the same one in any language.
+ */
 public record Reason(String key, List<Object> arguments) {
 
     public Reason {

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A rule as the trail keeps it, wherever an entry names one. */
+/** Converts a voting rule to the fields of an audit entry. */
 public final class RuleFields {
 
     private RuleFields() {}

@@ -3,14 +3,14 @@ package org.hito.council.rule;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Rules that come with the product, named after their source. None of them is law for a cluster council. */
+/** The built-in voting rules, named after their source. None of them is law for a cluster council. */
 public enum RulePack {
-    /** Ours: the source of the domain gives no voting rule. */
+    /** Hito's own choice: the Chamber's method defines no voting rule. */
     SIMPLE("simple", CouncilRule.SIMPLE),
     /**
-     * After the practice for boards of the Colombian Commercial Code: presence and votes of the majority of members and
-     * not of those present (art. 437), substitutes (art. 434), a written vote of all within a month (Law 222 of 1995,
-     * art. 20).
+     * Follows the Colombian Commercial Code for boards: quorum and majority are measured against all members, not those
+     * present (art. 437); substitutes are allowed (art. 434); a written vote needs all members within a month (Law 222 of
+     * 1995, art. 20).
      */
     COMMERCIAL_CODE_BOARDS(
             "commercial-code-boards",

@@ -3,7 +3,7 @@ package org.hito.council.rule;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A rule as a member reads it. */
+/** Describes a voting rule in sentences for members. */
 final class RuleWords {
 
     private static final String OPEN = "council.rule.open";
@@ -52,7 +52,7 @@ final class RuleWords {
         return words;
     }
 
-    /** It never closes before all have voted. */
+    /** A secret vote never closes early before all have voted, so its description differs. */
     static List<Reason> ofSecretVote(CouncilRule rule) {
         return of(rule).stream()
                 .filter(it -> !it.key().equals("council.rule.secret-ballot"))

@@ -3,11 +3,11 @@ package org.hito.council.rule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one seat of a frozen roll stands in a round.
+ * The state of one seat in a round, as input to the tally.
  *
- * @param filled somebody held the seat when the roll was frozen
- * @param attending noted as present at the item; a seat that has voted is present without that
- * @param vote the ballot of the seat, null while it is not cast
+ * @param filled the seat had a holder when the roll was frozen
+ * @param attending recorded as present for the matter; a seat that has voted counts as present anyway
+ * @param vote the seat's vote, null until it is cast
  */
 public record SeatStanding(boolean chair, boolean filled, boolean recused, boolean attending, @Nullable Vote vote) {
 

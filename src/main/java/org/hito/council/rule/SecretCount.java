@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Counts a secret vote. Its standings say by any vote that a seat has cast one; which it was is known only after the end, and then
- * not whose.
+ * Counts a secret vote. In its input, any vote only means that the seat has voted. The real votes are known only after the
+ * end, and never who cast which.
  */
 public final class SecretCount {
 
@@ -15,7 +15,7 @@ public final class SecretCount {
 
     private SecretCount() {}
 
-    /** Until the end: how many have voted, and whether they are a quorum. It is settled once nobody is missing. */
+    /** The tally before the end: how many have voted, and whether that is a quorum. It is settled once everyone has voted. */
     public static Tally sealed(CouncilRule rule, Call call, Collection<SeatStanding> roll) {
         Tally tally = POLICY.tally(rule, call, roll);
         return new Tally(
@@ -35,9 +35,9 @@ public final class SecretCount {
     }
 
     /**
-     * By the same rule as any other vote, whichever seat is given which of them.
+     * The final tally, by the same rule as any other vote; it does not matter which seat is assigned which vote.
      *
-     * @param votes as many as seats have cast one
+     * @param votes one for each seat that has voted
      */
     public static Tally opened(CouncilRule rule, Call call, Collection<SeatStanding> roll, List<Vote> votes) {
         Iterator<Vote> next = votes.iterator();

@@ -5,7 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * An exact part of a whole, such as {@code 1/2} or {@code 2/3}; more than nothing and less than everything.
+ * An exact fraction of the seats or ballots, such as {@code 1/2} or {@code 2/3}. It is above zero, and may be the whole only
+ * with {@code atLeast}.
  *
  * @param atLeast reaching it is enough, written {@code >=2/3}; otherwise it has to be exceeded
  */
@@ -47,12 +48,12 @@ public record Share(int part, int whole, boolean atLeast) implements Measure {
         return (int) (((long) total * part - (atLeast ? 1 : 0)) / whole) + 1;
     }
 
-    /** At least all: one who does not agree is enough to stop it. */
+    /** Whether unanimity is required. */
     boolean isAll() {
         return part == whole;
     }
 
-    /** Without the sign, for words that say the same. */
+    /** The fraction without {@code >=}, for sentences that say "at least" in words. */
     String fraction() {
         return part + "/" + whole;
     }

@@ -5,18 +5,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A round counted at one moment.
+ * The count of a round at one moment.
  *
  * @param seats filled seats that are not recused (S)
- * @param present of those, the ones that attend or have voted (P); as many as cast in a written vote
+ * @param present of those, the ones that attend or have voted (P); equal to cast in a written vote
  * @param cast ballots of those seats (C)
- * @param valid ballots that are no abstention (V)
- * @param quorumNeeded ballots, or seats present, that a quorum takes
- * @param byPresence the quorum is one of seats present, not of ballots
- * @param quorumPossible the seats that are left can still make a quorum
- * @param outcome what the round resolves if it closes now; null if it lapses
- * @param settled the ballots that are missing can no longer change the outcome
- * @param prospects what is still possible, one per outcome in their order
+ * @param valid ballots other than abstentions (V)
+ * @param quorumNeeded the ballots, or seats present, that a quorum needs
+ * @param byPresence the quorum counts seats present, not ballots
+ * @param quorumPossible the remaining seats can still make a quorum
+ * @param outcome the result if the round closed now; null if it would lapse
+ * @param settled the missing ballots can no longer change the outcome
+ * @param prospects whether each outcome is still possible, in their order
  * @param reasons the same in sentences
  */
 public record Tally(
@@ -37,10 +37,10 @@ public record Tally(
     /**
      * Whether an outcome can still be reached.
      *
-     * @param needed the fewest further ballots of {@code by}, from whichever seats, that leave nothing to the remaining
-     *     ones; 0 if there is no such number
-     * @param by the ballot that leads there: the outcome's own, a rejection that keeps an approval from carrying, or
-     *     null where the outcome is possible but no single kind of ballot settles it
+     * @param needed the fewest further ballots of {@code by}, from any seats, that make it certain; 0 if there is no such
+     *     number
+     * @param by the vote that leads there: the outcome's own, a rejection that blocks an approval, or null if the outcome is
+     *     possible but no single kind of vote settles it
      */
     public record Prospect(Outcome outcome, boolean possible, int needed, @Nullable Vote by) {}
 
@@ -66,7 +66,7 @@ public record Tally(
                         uncast()));
     }
 
-    /** The sentence of a point that a session left without a quorum: too few were there, or too few of them voted. */
+    /** The sentence for an agenda item without a quorum: too few were present, or too few of them voted. */
     public List<Reason> withoutQuorum() {
         return List.of(
                 present < quorumNeeded
@@ -75,9 +75,9 @@ public record Tally(
     }
 
     /**
-     * The sentences that give away nothing of what was voted, only whether there is a quorum.
+     * Sentences that reveal only whether there is a quorum, and nothing about the votes.
      *
-     * @param why key of the sentence that says so
+     * @param why key of the sentence that explains this
      */
     public List<Reason> quorumOnly(String why) {
         return seats == 0 || !quorumPossible ? reasons : List.of(reasons.get(0), Reason.of(why));

@@ -7,10 +7,13 @@ import java.util.List;
 import org.hito.council.rule.Tally.Prospect;
 import org.jspecify.annotations.Nullable;
 
-/** Counts a round by its rule and says what is still possible; page, interface, history and minutes print these sentences. */
+/**
+ * Counts the ballots of a round by its rule, and explains in sentences which outcomes are still possible. Pages, the REST
+ * API, the history and minutes show these sentences.
+ */
 public final class TallyPolicy {
 
-    /** In a written vote, called for the first time. */
+    /** Counts the first call of a written vote. */
     public Tally tally(CouncilRule rule, Collection<SeatStanding> roll) {
         return tally(rule, Call.WRITTEN, roll);
     }

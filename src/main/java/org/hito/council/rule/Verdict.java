@@ -3,7 +3,7 @@ package org.hito.council.rule;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** What a rule resolves with a count, and whether what is missing could change it. */
+/** Computes the outcome of a ballot count under a voting rule, and whether the missing ballots could change it. */
 final class Verdict {
 
     private static final Set<Vote> APPROVALS = EnumSet.of(Vote.APPROVE);
@@ -22,7 +22,7 @@ final class Verdict {
         return rule.hasQuorum(heads(count), count.seats(), call);
     }
 
-    /** What the quorum is measured by. */
+    /** The number that is compared with the quorum. */
     int heads(Count count) {
         return byPresence() ? count.present() : count.cast();
     }
@@ -35,7 +35,7 @@ final class Verdict {
         return rule.hasQuorum(count.seats(), count.seats(), call);
     }
 
-    /** The first that holds; a quorum is asked before. */
+    /** Returns the first outcome that applies; the caller checks the quorum. */
     Outcome outcome(Count count) {
         if (approved(count, APPROVALS)) {
             return Outcome.APPROVED;
@@ -71,9 +71,9 @@ final class Verdict {
     }
 
     /**
-     * Asked with a single filling: all missing ballots for the outcome. Such a ballot helps its outcome more than any
-     * other would, and hinders what is tried before it most. Only a return has a second way: just as many rejections as
-     * keep an approval from carrying, the rest for returning.
+     * One scenario suffices: all missing ballots go to the outcome. Such a ballot helps its outcome most, and most hinders
+     * the outcomes checked before it. Only a return has a second scenario: just enough rejections to block an approval, and
+     * the rest for returning.
      */
     boolean isPossible(Count count, Outcome outcome) {
         if (count.seats() == 0 || !quorumPossible(count)) {
@@ -104,7 +104,7 @@ final class Verdict {
         return possible == 1;
     }
 
-    /** Settled for the outcome by so many more ballots, whichever seats they come from. */
+    /** Whether this many more ballots make the outcome certain, whichever seats cast them. */
     boolean isSettledBy(int ballots, Vote vote, Count count, Outcome outcome) {
         boolean withChair = ballots > 0 && count.chairUncast();
         boolean withoutChair = !count.chairUncast() || ballots < count.uncast();

@@ -1,6 +1,6 @@
 package org.hito.council.rule;
 
-/** What one seat says in a round. */
+/** The options on a ballot. */
 public enum Vote {
     APPROVE,
     APPROVE_WITH_CONDITIONS,
@@ -8,7 +8,7 @@ public enum Vote {
     REJECT,
     ABSTAIN;
 
-    /** Every ballot but a plain approval is given with grounds in writing. */
+    /** Every vote but a plain approval needs a written reason. */
     public boolean needsGrounds() {
         return this != APPROVE;
     }

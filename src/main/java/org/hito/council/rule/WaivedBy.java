@@ -1,8 +1,8 @@
 package org.hito.council.rule;
 
-/** Who no longer asks for a condition, or gives it more time a second time. */
+/** Who may waive a condition, or extend it a second time. */
 public enum WaivedBy {
-    /** The chair alone, with grounds. */
+    /** The chair alone, giving a reason. */
     CHAIR,
     /** The body, by a vote of its own. */
     BODY

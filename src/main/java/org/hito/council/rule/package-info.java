@@ -1,6 +1,4 @@
-/**
- * How a body decides: quorum, majorities and the count of ballots as pure arithmetic, with the reasons of every verdict in words.
- */
+/** Voting rules: quorum, majorities and ballot counting as pure arithmetic, with a text explanation of every result. */
 @NamedInterface("rule")
 @NullMarked
 package org.hito.council.rule;

@@ -3,7 +3,7 @@ package org.hito.council.session;
 import java.util.UUID;
 
 /**
- * A file that members read before a point of an agenda, without its content.
+ * The metadata of a file attached to an agenda item.
  *
  * @param size bytes
  * @param sha256 hex

@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Keeps the files of points. Who may add and read them, the session says that has the point on its agenda. */
+/** Stores the files attached to agenda items. Permissions are checked on the session, not here. */
 @Component
 public class AgendaPapers {
 
@@ -58,7 +58,7 @@ public class AgendaPapers {
                 StoredBytes.of(jdbc, "council_agenda_paper", paper.id()));
     }
 
-    /** Refuses what is no document, as for evidence. */
+    /** Stores a file after the same file check as for evidence. */
     @Transactional(propagation = Propagation.MANDATORY)
     public AgendaPaper add(UUID item, String fileName, InputStreamSource content) {
         CheckedFile file = check.accept(fileName, content);

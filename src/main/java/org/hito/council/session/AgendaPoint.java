@@ -6,15 +6,15 @@ import org.hito.council.item.ItemKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One point of the agenda and what became of it.
+ * An agenda item of a session, with its status.
  *
- * @param number from 1, the address of the point; where it stands on the agenda, its slot says
- * @param onlyInSession the body decides it only when it meets, never in writing
+ * @param number its fixed identifier, from 1; its position on the agenda is in its slot
+ * @param onlyInSession it may be decided only in a session, never in writing
  * @param round the round voted at the session, or null if none was opened
- * @param present seats that were there when the point was opened or tried; 0 before
- * @param needed seats that its quorum asks for at that moment; 0 before
+ * @param present seats present when it was opened or attempted; 0 before
+ * @param needed seats that its quorum required at that moment; 0 before
  * @param grounds why it was left out, or null
- * @param hands ballots shown by hand and written down by the secretary
+ * @param hands votes by show of hands, recorded by the secretary
  */
 public record AgendaPoint(
         int number,
@@ -32,17 +32,17 @@ public record AgendaPoint(
         Slot slot) {
 
     /**
-     * How the agenda has a point.
+     * The position and planning of an agenda item.
      *
-     * @param place from 1, in the order of the agenda
-     * @param heard nothing is voted on it
-     * @param last it stays behind whatever else is added
+     * @param place from 1, in agenda order
+     * @param heard it is for information only, without a vote
+     * @param last it stays at the end when other items are added
      * @param presenter who presents it, or null
-     * @param minutes how long it is planned to take, or null
+     * @param minutes its planned duration, or null
      */
     public record Slot(int place, boolean heard, boolean last, @Nullable String presenter, @Nullable Integer minutes) {}
 
-    /** Voted on, in the order of the numbers. */
+    /** An agenda item with a vote, whose position equals its number. */
     public AgendaPoint(
             int number,
             UUID item,
@@ -80,17 +80,17 @@ public record AgendaPoint(
         return slot.place();
     }
 
-    /** Nothing is voted on it. */
+    /** Whether it is for information only, without a vote. */
     public boolean heard() {
         return slot.heard();
     }
 
-    /** The same elsewhere on the agenda. */
+    /** Returns a copy at another position on the agenda. */
     AgendaPoint at(int place, @Nullable String presenter, @Nullable Integer minutes) {
         return with(number, new Slot(place, slot.heard(), slot.last(), presenter, minutes));
     }
 
-    /** The same with its place for a number, as people count points once the session is over. */
+    /** Returns a copy whose number is its position, as items are counted once the session is over. */
     AgendaPoint told() {
         return with(place(), slot);
     }

@@ -19,7 +19,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Makes points of an agenda out of what waits for a body and of what is new to it. */
+/** Builds the items of an agenda from a body's pending matters and from new ones. */
 @Component
 class AgendaPoints {
 
@@ -51,23 +51,23 @@ class AgendaPoints {
         this.bodies = bodies;
     }
 
-    /** With an item in the place of each one that is of minutes, which the body is asked to approve. */
+    /** Replaces each id of minutes with that of a new matter that asks the body to approve them. */
     List<UUID> asked(UUID body, UUID secretary, List<UUID> ids) {
         return lastMinutes.asked(body, secretary, ids);
     }
 
-    /** With it an agenda ends. */
+    /** The final agenda item, "any other business". */
     Other anyOther() {
         return new Other(words.anyOther(), words.textOfAnyOther(), true, true, false, true, null, null);
     }
 
-    /** Those of them that ask to approve minutes. */
+    /** Returns those of the matters that ask to approve minutes. */
     List<Item> minutes(List<Item> waiting) {
         Set<UUID> asking = lastMinutes.among(waiting.stream().map(Item::id).toList());
         return waiting.stream().filter(it -> asking.contains(it.id())).toList();
     }
 
-    /** Items that the body has before it, in the order of the ids; any other is refused. */
+    /** Returns the body's pending matters in the order of the ids; fails for any other id. */
     List<Item> waiting(UUID body, List<UUID> ids) {
         List<Item> waiting = items.waiting(body);
         return ids.stream()
@@ -78,13 +78,13 @@ class AgendaPoints {
                 .toList();
     }
 
-    /** Ends written votes on them until the session takes them up; what was proposed of them is taken. */
+    /** Postpones the written votes on these matters to the session, and clears their agenda proposals. */
     void putOff(List<UUID> ids, UUID session, Instant planned, String place) {
         proposals.taken(ids);
         items.putOff(ids, session, to(planned, place));
     }
 
-    /** Written votes say when the session is held to which they were put off. */
+    /** Updates the session's time in the votes that were postponed to it. */
     void putOffAnew(Session session, Instant planned) {
         items.putOffAnew(session.id(), to(planned, session.place()));
     }
@@ -97,9 +97,9 @@ class AgendaPoints {
     }
 
     /**
-     * What is about to stand on an agenda.
+     * A matter about to be put on an agenda.
      *
-     * @param other how whoever convenes described it, or null for what waited for the body
+     * @param other the convener's description of a new matter, or null for a pending one
      */
     record Entry(Item item, @Nullable Other other) {}
 
@@ -107,7 +107,7 @@ class AgendaPoints {
         return waiting.stream().map(it -> new Entry(it, null)).toList();
     }
 
-    /** Submitted by the secretary, who does not vote, so that whoever convenes keeps the vote of the own seat. */
+    /** Submits the new matters in the name of the secretary, who does not vote, so that the convener does not lose their vote. */
     List<Entry> added(UUID body, UUID secretary, List<Other> others) {
         boolean advisory = !others.isEmpty() && bodies.get(body).advisory();
         return others.stream()

@@ -1,11 +1,11 @@
 package org.hito.council.session;
 
-/** How a point of the agenda stands. */
+/** The status of an agenda item. */
 public enum AgendaStatus {
     WAITING,
     OPEN,
     DECIDED,
-    /** Too few seats were present; the item stays with the body and may be called again. */
+    /** Too few seats were present; the matter stays pending and may be called again. */
     NO_QUORUM,
     LEFT_OUT
 }

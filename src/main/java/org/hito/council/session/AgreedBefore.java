@@ -4,16 +4,16 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the page of a session shows of things agreed at earlier ones; implemented by the room that owns them. */
+/** Supplies the page of a session with the action items from earlier sessions. Implemented by the minutes package. */
 public interface AgreedBefore {
 
-    /** What is open, and what was settled since the last session; the one that is due first before the others. */
+    /** Returns the open action items and those settled since the last session, earliest due date first. */
     List<AgreedLine> of(Session session);
 
     /**
-     * @param who name of the person who does it
+     * @param who name of the assignee
      * @param state OPEN, LATE, DONE or NOT_DONE
-     * @param told what became of it, or null
+     * @param told the assignee's report, or null
      */
     record AgreedLine(String text, String who, LocalDate until, String state, @Nullable String told) {}
 }

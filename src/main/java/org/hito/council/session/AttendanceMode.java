@@ -4,7 +4,7 @@ package org.hito.council.session;
 public enum AttendanceMode {
     IN_PERSON,
     REMOTE,
-    /** Somebody else sits there for the holder of the seat, where the rule of the body allows it. */
+    /** A substitute attends for the seat's holder, if the body's rule allows it. */
     SUBSTITUTE,
     ABSENT
 }

@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Who comes to a session without a seat, and who has a seat and sent apologies. Who may say so, the session tells. */
+/** Stores the guests of a session and its members' apologies for absence. Permissions are checked on the session, not here. */
 @Component
 public class Attendants {
 
@@ -75,7 +75,7 @@ public class Attendants {
                 .update();
     }
 
-    /** Comes after all. */
+    /** Withdraws an apology. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void takeBack(UUID session, UUID seat) {
         jdbc.sql("DELETE FROM council_session_apology WHERE session = ? AND seat = ?")

@@ -20,8 +20,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The chair or a secretary calls a body to a session. Written votes on what stands on the agenda are put off to it; what is
- * new on it is asked of the body when it is taken up.
+ * The chair or a secretary convenes a session of a body. Written votes on its agenda items are postponed to it; new items
+ * are put to the body when the session takes them up.
  */
 @Component
 public class ConveneSession {
@@ -70,12 +70,12 @@ public class ConveneSession {
     }
 
     /**
-     * What a session is called to.
+     * The date, venue and agenda of a new session.
      *
-     * @param items that the body has before it, in the order of the agenda; minutes among them come first, for the body to approve
-     * @param others what else is put before it
-     * @param urgency why with less notice than the rule asks for, or null
-     * @param anyOther the agenda ends with what those who are there want to bring up
+     * @param items the body's pending matters, in agenda order; minutes to approve come first
+     * @param others new matters
+     * @param urgency the reason for less notice than the rule requires, or null
+     * @param anyOther the agenda ends with "any other business"
      */
     public record Plan(
             UUID body,
@@ -118,15 +118,15 @@ public class ConveneSession {
         }
 
         /**
-         * A strategic item that needs no initiative (Q28).
+         * A new strategic matter that needs no initiative (Q28).
          *
-         * @param onlyInSession never asked in writing, such as an election
-         * @param heard nothing is voted on it
-         * @param before it comes before what waits for the body
-         * @param last it stays behind whatever else is added, and is over with its session
+         * @param onlyInSession never voted on in writing, such as an election
+         * @param heard it is for information only, without a vote
+         * @param before it comes before the pending matters
+         * @param last it stays at the end when other items are added, and ends with its session
          * @param presenter who presents it, or null
-         * @param minutes how long it is planned to take, or null
-         * @param secret nobody learns who votes what on it
+         * @param minutes its planned duration, or null
+         * @param secret the ballots are secret
          */
         public record Other(
                 String title,
@@ -198,7 +198,7 @@ public class ConveneSession {
         return session.id();
     }
 
-    /** The last minutes, what comes first, what waits for the body, everything else, and what is brought up at the end. */
+    /** Orders the agenda: previous minutes, opening items, pending matters, other new items, and any other business. */
     private List<Entry> agenda(Plan plan, List<Item> minutes, List<Item> matters) {
         List<Plan.Other> first =
                 plan.others().stream().filter(Plan.Other::before).toList();

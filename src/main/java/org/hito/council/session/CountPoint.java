@@ -17,8 +17,8 @@ import org.hito.platform.StateMoved;
 import org.springframework.core.annotation.Order;
 
 /**
- * Counts the open point, or ends it if it is only heard. The chair may do so at any time, unless the vote is secret.
- * The secretary may do so once everyone present has voted and no objection to a hand is open.
+ * Counts the votes on the open agenda item, or ends it if it is for information only. The chair may do so at any time,
+ * unless the vote is secret. The secretary may do so once everyone present has voted and no objection to a hand is open.
  */
 @Order(4)
 @CommandRoute(
@@ -115,12 +115,12 @@ public class CountPoint implements ButtonCommand<PointContext, None>, SubjectLoa
         }
     }
 
-    /** Everybody who is there and may vote has voted. */
+    /** Whether everyone who is present and may vote has voted. */
     static boolean complete(Round round) {
         return round.roll().stream().filter(RollSeat::votesInRoom).allMatch(RollSeat::voted);
     }
 
-    /** Objected to, and the member has not voted otherwise since. */
+    /** Whether the member objected to this hand and has not voted otherwise since. */
     private static boolean contested(Round round, ShownHand hand) {
         return hand.objection() != null
                 && round.roll().stream()

@@ -3,10 +3,10 @@ package org.hito.council.session;
 import java.util.UUID;
 
 /**
- * Somebody without a seat who comes for one point.
+ * A guest without a seat who attends for one agenda item.
  *
- * @param number of the point
- * @param item what the point is about
- * @param name with what the person is, as it stands in the minutes
+ * @param number of the agenda item
+ * @param item its matter
+ * @param name with the guest's role, as it appears in the minutes
  */
 public record Guest(UUID id, int number, UUID item, String name) {}

@@ -10,7 +10,10 @@ import org.springframework.core.io.InputStreamSource;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Chair or secretary add files to a point that was not taken up yet, and take them away; whoever sees the session reads them. */
+/**
+ * Attaches files to agenda items and controls access to them. The chair or secretary may add or remove files until the item
+ * is taken up; anyone who sees the session may read them.
+ */
 @Component
 public class KeepPapers {
 
@@ -43,7 +46,7 @@ public class KeepPapers {
         trail.paper(context.session(), point, paper, "council.paper-added");
     }
 
-    /** A file of a session that the acting person sees, unless a conflict of interest closes it. */
+    /** Returns a file of a session that the current user sees, unless a conflict of interest hides it. */
     public AgendaPaper readable(Session session, UUID paperId) {
         AgendaPaper paper = of(session, paperId);
         rounds.papersMustBeOpen(paper.item());

@@ -6,14 +6,14 @@ import java.util.Set;
 import java.util.UUID;
 import org.hito.platform.Permission;
 
-/** Minutes that a body can approve itself, as first point of a session; implemented by the room that owns that. */
+/** Supplies the minutes that a body can approve as the first item of a session. Implemented by the minutes package. */
 public interface LastMinutes {
 
     /**
-     * Minutes that nobody has approved and that stand on no agenda.
+     * Unapproved minutes that are on no agenda.
      *
-     * @param title as the point would be called
-     * @param shared members were asked for their comments, so that they expect to approve them
+     * @param title the title that the agenda item would have
+     * @param shared members were asked for comments, so they expect to approve them
      */
     record Draft(UUID minutes, String title, boolean shared) {}
 
@@ -21,16 +21,16 @@ public interface LastMinutes {
     List<Draft> of(UUID body);
 
     /**
-     * Puts the question to the body for each id that is one of minutes.
+     * Submits an approval matter for each id that belongs to minutes.
      *
-     * @param ids of what is to stand on an agenda
-     * @return the same, with the items that ask for the approval in the place of the minutes
+     * @param ids the intended agenda
+     * @return the same ids, with the new matters in place of the minutes
      */
     List<UUID> asked(UUID body, UUID secretary, List<UUID> ids);
 
-    /** Leave for the body to vote on the item now, which those who comment on its minutes have to have ended; given for any other item. */
+    /** Permission to vote on the matter now. For minutes, their comments must be settled; for any other matter it is granted. */
     Permission vote(UUID item);
 
-    /** Of these items, the ones that ask to approve minutes. */
+    /** Returns those of the matters that ask to approve minutes. */
     Set<UUID> among(Collection<UUID> items);
 }

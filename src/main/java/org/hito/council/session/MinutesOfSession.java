@@ -3,10 +3,10 @@ package org.hito.council.session;
 import java.util.List;
 import java.util.UUID;
 
-/** What the page of a session shows of its minutes; implemented by the room that owns minutes. */
+/** Supplies the page of a session with links to its minutes. Implemented by the minutes package. */
 public interface MinutesOfSession {
 
-    /** Empty where there are none yet, or the acting person may not read them. */
+    /** Returns an empty list if there are none yet, or the current user may not read them. */
     List<Paper> of(UUID session);
 
     /** @param number consecutive in the body */

@@ -17,7 +17,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Agendas that a body uses for other sessions than its usual ones. Whoever may convene it may change them. */
+/**
+ * Stores a body's named agenda templates, for sessions other than its usual ones. Anyone who may convene the body may change
+ * them.
+ */
 @Component
 public class NamedAgendas {
 
@@ -63,7 +66,7 @@ public class NamedAgendas {
                 new UsualAgenda(json.readTree(row.getString("points")), row.getBoolean("any_other")));
     }
 
-    /** Takes the place of the one that is called so. */
+    /** Saves the agenda, replacing one with the same name. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void keep(UUID body, String name, UsualAgenda agenda) {
         jdbc.sql(

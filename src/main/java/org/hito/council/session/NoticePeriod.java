@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * The whole working days that the rule of a body leaves between convening a session and holding it; neither day is one of them. Where
- * it asks for none, a session may be held on the day on which it is convened.
+ * Checks the notice period of a session: the whole working days that the body's rule requires between convening and holding
+ * it, counting neither day. If it requires none, a session may be held on the day on which it is convened.
  */
 @Component
 public class NoticePeriod {
@@ -33,10 +33,10 @@ public class NoticePeriod {
     }
 
     /**
-     * Leave to call the body to that day: late for the rule only where it lets the chair shorten the notice, and never to a day that
-     * is over.
+     * Permission to convene a session for that day. Short notice is allowed only if the rule lets the chair shorten it, and
+     * a past day never is.
      *
-     * @param chairs the acting person holds the chair
+     * @param chairs the current user is the chair
      */
     public Permission permission(CouncilRule rule, Instant planned, boolean chairs) {
         boolean late = isLate(rule, planned);
@@ -50,7 +50,7 @@ public class NoticePeriod {
                 .unless(late && !chairs, () -> new NotAllowed("problem.short-notice-chair"));
     }
 
-    /** The same, with the grounds that a shorter notice takes. */
+    /** Enforces the same check, and requires a reason for short notice. */
     public void mustBeKept(CouncilRule rule, Instant planned, boolean chairs, @Nullable String urgency) {
         permission(rule, planned, chairs)
                 .unless(
@@ -63,7 +63,7 @@ public class NoticePeriod {
         return calendar.dayOf(planned).isBefore(earliest(rule));
     }
 
-    /** The first day on which a session that is convened now may be held, be it a working one or not. */
+    /** The first day, working or not, on which a session convened now may be held. */
     public LocalDate earliest(CouncilRule rule) {
         Instant now = clock.instant();
         return rule.noticeDays() == 0
@@ -71,7 +71,7 @@ public class NoticePeriod {
                 : calendar.dayOf(days.endOfWorkingDay(rule.noticeDays(), now)).plusDays(1);
     }
 
-    /** The first working day on which it may, for whoever names none. */
+    /** The first such working day, which is the default date. */
     public LocalDate firstDay(CouncilRule rule) {
         return calendar.dayOf(days.endOfDayFrom(calendar.startOf(earliest(rule))));
     }

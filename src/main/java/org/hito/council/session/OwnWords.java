@@ -15,8 +15,8 @@ import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Component;
 
 /**
- * What the application itself writes into a call: kept in the language of the record, whoever convenes, and said in any. What people
- * typed around it stays.
+ * The texts that Hito generates for a session's invitation and agenda. They are stored in Spanish and shown in any language;
+ * user-typed parts are not translated.
  */
 @Component
 public class OwnWords implements ComposedTitles {
@@ -26,19 +26,19 @@ public class OwnWords implements ComposedTitles {
     private static final String NOTICE = "council.session.notice";
     private static final String NOTICE_HERE = "council.session.notice-here";
 
-    /** Sentences that are added to how a session was convened; the first argument is what stood there. */
+    /** Sentences appended to the description of how a session was convened; the first argument is the previous text. */
     private static final List<String> ADDED = List.of("council.session.short-notice", "council.session.moved-notice");
 
     private final MessageSource texts;
     private final ObjectProvider<AccountMail> mail;
 
-    /** @param mail asked late: letters are made of these words */
+    /** @param mail resolved lazily, because mails are built from these texts */
     OwnWords(MessageSource texts, ObjectProvider<AccountMail> mail) {
         this.texts = texts;
         this.mail = mail;
     }
 
-    /** With this point an agenda ends. */
+    /** The title of the final agenda item, "any other business". */
     public String anyOther() {
         return say(ANY_OTHER, OF_RECORD);
     }
@@ -47,7 +47,7 @@ public class OwnWords implements ComposedTitles {
         return say(ANY_OTHER + ".text", OF_RECORD);
     }
 
-    /** How a body is convened unless somebody says otherwise: as it really is told, which is by mail only where mail leaves. */
+    /** The default description of how a body is convened. It mentions mail only if mail is really sent. */
     public String notice() {
         return say(byMail() ? NOTICE : NOTICE_HERE, OF_RECORD);
     }

@@ -21,14 +21,14 @@ import org.hito.identity.PersonView;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Votes by phone on an open round as its reader may see them; for pages as {@code @phoned}. */
+/** Lists the phone votes of a round as the current user may see them. Templates use it as {@code @phoned}. */
 @Component("phoned")
 public class PhonedVotesOfRound {
 
     /**
      * @param name of the member
-     * @param vote for the member and whoever wrote it down; null for everybody else
-     * @param may object, if the reader may
+     * @param vote shown to the member and the person who recorded it; null for everyone else
+     * @param may contains "object" if the user may object
      */
     public record Phoned(
             UUID seat,
@@ -55,7 +55,7 @@ public class PhonedVotesOfRound {
         this.commands = commands;
     }
 
-    /** While the round is open; then they are ballots, or nothing. */
+    /** Returns the phone votes while the round is open; afterwards they are ballots or void. */
     public List<Phoned> of(UUID id) {
         Round round = access.visible(id);
         return round.open()
@@ -68,7 +68,7 @@ public class PhonedVotesOfRound {
                 : List.of();
     }
 
-    /** Those that became ballots when the round closed, which were not cast by their members. */
+    /** Returns the phone votes that became ballots when the round closed. */
     public List<Phoned> counted(UUID id) {
         Round round = access.visible(id);
         return views(round, votes.counted(round));

@@ -11,7 +11,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Nobody is told any more to look at a vote by phone once its round has ended, which may be long before its last day. */
+/**
+ * Withdraws the notifications that ask members to check their phone vote once its round has ended, which may be long before
+ * its deadline.
+ */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 public class PhonedVotesOver {

@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What the end of a round does to the point of the session that votes on it. The round is locked, the session may not be. */
+/** Updates a session's agenda item when its round ends. The round is locked; the session may not be. */
 @Component
 public class PointsOfRounds {
 
@@ -53,7 +53,7 @@ public class PointsOfRounds {
         ended(event.item(), AgendaStatus.NO_QUORUM);
     }
 
-    /** Left without a quorum, or put off by the chair. */
+    /** The round had no quorum, or the chair adjourned it. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(RoundAdjourned event) {
@@ -63,7 +63,7 @@ public class PointsOfRounds {
         ended(event.item(), counted ? AgendaStatus.NO_QUORUM : AgendaStatus.LEFT_OUT);
     }
 
-    /** The vote that ended the initiative was decided, and is told of by itself. */
+    /** Skips the decided vote that ended the initiative, which has its own event. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeClosed event) {
@@ -89,7 +89,7 @@ public class PointsOfRounds {
         session.ifPresent(it -> ended(it, it.openPoint().orElseThrow(), status));
     }
 
-    /** A point without a quorum ends while it is being opened, which tells of it itself. */
+    /** An agenda item without a quorum ends while it is being opened, and the opening writes its audit entry. */
     private void ended(Session session, AgendaPoint point, AgendaStatus status) {
         writer.ended(point.item(), status);
         if (point.round() != null) {

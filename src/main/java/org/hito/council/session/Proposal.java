@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * Somebody wants a matter on the next agenda of its body.
+ * A request to put a matter on its body's next agenda.
  *
  * @param person who proposed it
- * @param name the same as people call that person
+ * @param name that person's display name
  */
 public record Proposal(UUID item, UUID person, String name, Instant at) {}

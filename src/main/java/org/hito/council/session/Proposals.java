@@ -18,7 +18,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What is proposed and not taken yet. */
+/** Stores the proposals to put a matter on its body's next agenda, until the matter is scheduled or decided. */
 @Component
 public class Proposals {
 
@@ -63,7 +63,7 @@ public class Proposals {
                 .list();
     }
 
-    /** False where somebody was faster. */
+    /** Returns false if the matter has already been proposed. */
     boolean add(UUID item, UUID person, Instant at) {
         return jdbc.sql(
                                 "INSERT INTO council_agenda_proposal (item, person, at) VALUES (?, ?, ?) ON CONFLICT DO NOTHING")
@@ -72,7 +72,7 @@ public class Proposals {
                 == 1;
     }
 
-    /** They stand on an agenda now. */
+    /** Removes the proposals of matters that are now on an agenda. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void taken(Collection<UUID> items) {
         jdbc.sql("DELETE FROM council_agenda_proposal WHERE item = ANY (?)")
@@ -80,7 +80,7 @@ public class Proposals {
                 .update();
     }
 
-    /** A written vote was faster than the next session. */
+    /** A written vote decided the matter before the next session. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(RoundClosed event) {

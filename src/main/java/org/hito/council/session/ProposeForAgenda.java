@@ -41,15 +41,15 @@ public class ProposeForAgenda
         implements ButtonCommand<ProposeForAgenda.Candidate, None>, SubjectLoader<ProposeForAgenda.Candidate> {
 
     /**
-     * What could go on the next agenda of a body.
+     * The candidates for a body's next agenda.
      *
-     * @param waiting matters that the body has before it and that stand on no agenda, oldest first
-     * @param proposed those of them that somebody wants there
-     * @param led initiatives for which the acting person may propose
+     * @param waiting the body's pending matters that are on no agenda, oldest first
+     * @param proposed those of them that have been proposed
+     * @param led initiatives for which the current user may propose
      */
     public record Standing(List<Item> waiting, Map<UUID, Proposal> proposed, Set<UUID> led) {}
 
-    /** An item, and what is waiting for its body. */
+    /** A matter, with the other candidates for its body's agenda. */
     public record Candidate(Item item, Standing standing) {}
 
     private final AgendaItems items;
@@ -81,7 +81,7 @@ public class ProposeForAgenda
         return standing(items.waiting(body));
     }
 
-    /** The same for what is about one of these initiatives. */
+    /** The same, limited to matters about these initiatives. */
     public Standing standing(UUID body, Collection<UUID> about) {
         return standing(items.waiting(body, about));
     }

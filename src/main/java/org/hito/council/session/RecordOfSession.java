@@ -4,7 +4,7 @@ import java.util.UUID;
 import org.hito.platform.NotFound;
 import org.springframework.stereotype.Component;
 
-/** Reads the record of a session that has begun. */
+/** Loads a session that has begun, for its minutes. */
 @Component
 class RecordOfSession implements SessionRecords {
 

@@ -14,10 +14,10 @@ import org.hito.workflow.task.Notices;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A meeting of a body. Its row is locked before any change; one point is open at a time, and while it is no other changes.
+ * A meeting of a body. Lock its row before any change. One agenda item is open at a time, and no other changes while it is.
  *
- * @param minutes how long it is planned to last
- * @param seats none until it begins
+ * @param minutes its planned duration
+ * @param seats empty until it begins
  * @param grounds why it was cancelled
  * @param revision how often its agenda was changed after it was convened
  */
@@ -108,7 +108,7 @@ public record Session(
                 Formalities.NONE);
     }
 
-    /** As its record tells it: points are numbered in the order of the agenda. */
+    /** Returns a copy whose agenda items are numbered in agenda order, as in the minutes. */
     Session told() {
         return new Session(
                 id,
@@ -161,7 +161,7 @@ public record Session(
         return waiting().isEmpty() ? Next.ALL_TREATED : Next.POINT_WAITING;
     }
 
-    /** Who sits there now, by seat. */
+    /** The person now present for each seat. */
     public Map<UUID, UUID> sitting() {
         return sitting(seats);
     }

@@ -28,8 +28,9 @@ import org.hito.platform.past.Past;
 import org.springframework.stereotype.Component;
 
 /**
- * Who sees a session: its body, its secretary, the secretaries of what the body decides, and the auditor; for anybody else it
- * does not exist. The chair and the secretary run it. The team of an initiative also sees and runs the sessions of its advisory council.
+ * Decides who may see, convene and run a session. It is visible to its body, its secretary, the secretaries of the
+ * initiatives that the body decides on, and auditors; anyone else gets "not found". The chair and the secretary run it. An
+ * initiative's team also sees and runs the sessions of its advisory council.
  */
 @Component
 public class SessionAccess {
@@ -68,7 +69,7 @@ public class SessionAccess {
         this.team = team;
     }
 
-    /** The session, if the acting person sees it. */
+    /** Returns the session if the current user may see it. */
     public Session visible(UUID id) {
         return past.there("council_session", id, () -> seen(table.get(id)));
     }
@@ -77,7 +78,7 @@ public class SessionAccess {
         return sees(table.get(id));
     }
 
-    /** The session with its row locked, if the acting person sees it. */
+    /** Locks and returns the session if the current user may see it. */
     Session lock(UUID id) {
         return seen(table.lock(id));
     }
@@ -90,7 +91,7 @@ public class SessionAccess {
         return context(lock(id));
     }
 
-    /** What the acting person is to the session now. */
+    /** Loads the current user's roles in the session. */
     public SessionStanding standing(Session session) {
         UUID person = currentActor.person();
         boolean regularChair = chairs(session.body());
@@ -124,7 +125,7 @@ public class SessionAccess {
                 .anyMatch(it -> it.body().equals(body) && it.position().equals(Position.CHAIR.name()));
     }
 
-    /** Sits in the chair of the body, or may sit there for its holder. */
+    /** Whether the person is the body's chair or the chair's substitute. */
     public boolean presides(UUID body, UUID person) {
         return bodies.seats(body).stream()
                 .filter(it -> it.position() == Position.CHAIR)
@@ -143,7 +144,10 @@ public class SessionAccess {
         return Permission.granted().unless(!convenes(body), () -> new NotAllowed(problem));
     }
 
-    /** Who can keep a session of the body: secretaries of what it decides, or any secretary where there are none. */
+    /**
+     * Who can be the secretary of a session: the secretaries of the initiatives that the body decides on or, if there are
+     * none, any secretary.
+     */
     public List<PersonView> secretaries(UUID body) {
         List<PersonView> all = people.having(Role.SECRETARY);
         List<PersonView> own = all.stream().filter(it -> serves(it, body)).toList();
@@ -162,7 +166,7 @@ public class SessionAccess {
                 .toList();
     }
 
-    /** Whether the person is one of {@link #secretaries}; for others than secretaries nobody is looked up. */
+    /** Whether the person is one of {@link #secretaries}. That list is loaded only for users with the secretary role. */
     public boolean canKeep(UUID person, UUID body) {
         return people.having(Role.SECRETARY).stream().anyMatch(it -> it.id().equals(person))
                 && secretaries(body).stream().anyMatch(it -> it.id().equals(person));

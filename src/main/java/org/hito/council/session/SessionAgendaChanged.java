@@ -2,5 +2,5 @@ package org.hito.council.session;
 
 import java.util.UUID;
 
-/** Something was added to the agenda of a session that has not begun, or taken off it. */
+/** Event: an item was added to or removed from the agenda of a session that has not begun. */
 public record SessionAgendaChanged(UUID session, UUID body) {}

@@ -2,5 +2,5 @@ package org.hito.council.session;
 
 import java.util.UUID;
 
-/** A session will not be held; published in the transaction that cancelled it. */
+/** Event: a session was cancelled. Published in the cancelling transaction. */
 public record SessionCancelled(UUID session, UUID body) {}

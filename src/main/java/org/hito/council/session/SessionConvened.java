@@ -2,5 +2,5 @@ package org.hito.council.session;
 
 import java.util.UUID;
 
-/** A body was called to a session; published in the transaction that convened it. */
+/** Event: a session was convened. Published in the convening transaction. */
 public record SessionConvened(UUID session, UUID body) {}

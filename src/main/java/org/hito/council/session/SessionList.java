@@ -17,11 +17,11 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
-/** Sessions that the acting person sees, the latest planned one first, by key. */
+/** Lists the sessions that the current user may see, latest planned date first, with keyset paging. */
 @Component
 public class SessionList {
 
-    /** The acting person sees {@code council_session s}; {@link #bind} gives it what it asks for. */
+    /** The SQL condition that the current user may see {@code council_session s}; {@link #bind} sets its parameters. */
     public static final String SEEN =
             """
             (:everything OR s.body = ANY (:bodies) OR (s.secretary = :person AND s.secretary_left IS NOT TRUE)
@@ -42,7 +42,7 @@ public class SessionList {
         this.people = people;
     }
 
-    /** What is asked for: nulls leave a side open. */
+    /** A null component does not filter. */
     public record Filter(@Nullable UUID body, @Nullable SessionStatus status) {}
 
     public PageOf<Session> page(Filter filter, @Nullable String after, int limit) {

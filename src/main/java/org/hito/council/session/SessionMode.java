@@ -1,12 +1,12 @@
 package org.hito.council.session;
 
-/** Where a body meets. */
+/** Whether a session is held in person, online or both. */
 public enum SessionMode {
     IN_PERSON,
     REMOTE,
     MIXED;
 
-    /** How people attend unless somebody says otherwise. */
+    /** The default attendance mode. */
     public AttendanceMode attended() {
         return this == REMOTE ? AttendanceMode.REMOTE : AttendanceMode.IN_PERSON;
     }

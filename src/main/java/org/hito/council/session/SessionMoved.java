@@ -3,5 +3,5 @@ package org.hito.council.session;
 import java.time.Instant;
 import java.util.UUID;
 
-/** A session is held at another moment than {@code from}; published in the transaction that moved it. */
+/** Event: a session was rescheduled; {@code from} is its previous time. Published in the same transaction. */
 public record SessionMoved(UUID session, UUID body, Instant from) {}

@@ -6,11 +6,11 @@ import java.util.Set;
 import java.util.UUID;
 import org.springframework.stereotype.Component;
 
-/** The session of a task, for whoever has the task. */
+/** Loads the session of a process task, without an access check. */
 @Component
 public class SessionOfTask {
 
-    /** The tasks that belong to whoever presides and takes the minutes. */
+    /** The tasks of the session's chair and secretary. */
     public static final Set<String> OFFICER_TASKS = Set.of("UserTask_OpenSessionItem", "UserTask_CloseSession");
 
     private final SessionTable table;

@@ -2,9 +2,9 @@ package org.hito.council.session;
 
 import java.util.UUID;
 
-/** What is on record of a session. */
+/** Gives the minutes package read access to sessions that have begun. */
 public interface SessionRecords {
 
-    /** The record of this session; {@code NotFound} if there is none or it was never opened. */
+    /** Returns the session; throws {@code NotFound} if there is none or it was never opened. */
     Session of(UUID session);
 }

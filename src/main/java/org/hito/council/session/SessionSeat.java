@@ -11,11 +11,11 @@ import org.hito.council.body.Seat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A seat of the body at a session, and who sits there.
+ * A seat of the body at a session, with its attendance.
  *
- * @param substitute who may sit there for the holder on that day, where the rule allows it
- * @param person who sits or sat there last, or null if nobody came
- * @param stays everybody who sat there, the first one first; empty for sessions before it was kept
+ * @param substitute who may attend for the holder on that day, if the rule allows it
+ * @param person the current or last attendee, or null if nobody came
+ * @param stays all periods of attendance, oldest first; empty for sessions from before these were stored
  */
 public record SessionSeat(
         UUID seat,
@@ -35,7 +35,7 @@ public record SessionSeat(
                     (SessionSeat seat) -> seat.position() != Position.CHAIR)
             .thenComparing(SessionSeat::ordinal);
 
-    /** Nobody has come yet. */
+    /** Creates a seat for which nobody has arrived yet. */
     static SessionSeat expected(Seat seat, @Nullable UUID substitute) {
         return new SessionSeat(
                 seat.id(),
@@ -51,7 +51,7 @@ public record SessionSeat(
                 List.of());
     }
 
-    /** Somebody sits there now. */
+    /** Whether the holder or substitute is present now. */
     public boolean present() {
         return arrived != null && gone == null;
     }
@@ -60,7 +60,7 @@ public record SessionSeat(
         return someone.equals(holder) || someone.equals(substitute);
     }
 
-    /** How the seat attends now: {@code ABSENT} also for whoever has left. */
+    /** The current attendance mode; {@code ABSENT} after the attendee has left. */
     public AttendanceMode now() {
         return present() ? mode : AttendanceMode.ABSENT;
     }
@@ -71,14 +71,14 @@ public record SessionSeat(
                 now(), !stays.isEmpty() && stays.get(stays.size() - 1).remote());
     }
 
-    /** Who was in the room for it, from when to when; a session that kept the last one only knows no more. */
+    /** Returns the periods of attendance. Older sessions stored only the last one. */
     public List<Stay> sat() {
         return !stays.isEmpty() || person == null || arrived == null
                 ? stays
                 : List.of(new Stay(mode, person, arrived, gone));
     }
 
-    /** Notes who sits there from this moment on; whoever leaves stays on record with the moment of leaving. */
+    /** Returns a copy with the attendance from this moment on. A person who leaves stays on record with the time of leaving. */
     SessionSeat attending(AttendanceChoice next, Instant at) {
         if (next == choice()) {
             return this;

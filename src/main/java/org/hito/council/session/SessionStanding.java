@@ -7,13 +7,13 @@ import org.hito.initiative.InitiativeStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the acting person is to a session, read once for all that may be done there.
+ * The current user's roles in a session, loaded once for all permission checks.
  *
  * @param chairs presides over it; before it begins and while nobody presides, chairs its body
  * @param keeps is its secretary, or the acting one once it has begun
  * @param responsible is a regular or an acting officer, even if absent
- * @param initiatives where the initiatives of its points stand; read only for whoever runs it
- * @param voting the round of the point that is open, or null; read only for whoever runs it
+ * @param initiatives the status of the initiatives on its agenda; loaded only for the chair and secretary
+ * @param voting the round of the open agenda item, or null; loaded only for the chair and secretary
  */
 public record SessionStanding(
         UUID person,
@@ -23,12 +23,12 @@ public record SessionStanding(
         Map<UUID, InitiativeStatus> initiatives,
         @Nullable Round voting) {
 
-    /** Chair and secretary run it together. */
+    /** Whether the user runs the session, as chair or secretary. */
     public boolean runs() {
         return chairs || keeps;
     }
 
-    /** Nobody may learn who votes what on the point that is open. */
+    /** Whether the vote on the open agenda item is secret. */
     boolean secret() {
         return voting != null && voting.secret();
     }

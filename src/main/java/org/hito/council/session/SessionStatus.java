@@ -1,13 +1,12 @@
 package org.hito.council.session;
 
-/** Where a session stands. */
 public enum SessionStatus {
     CONVENED,
     OPEN,
     CLOSED,
     CANCELLED;
 
-    /** Still to be held, or being held. */
+    /** Whether the session is upcoming or in progress. */
     public boolean ahead() {
         return this == CONVENED || this == OPEN;
     }

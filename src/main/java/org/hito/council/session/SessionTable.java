@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Reads sessions whole. One that is to change is locked first. */
+/** Loads sessions with their seats, agendas and remarks. Lock a session before changing it. */
 @Component
 class SessionTable {
 
@@ -42,7 +42,7 @@ class SessionTable {
         return find(id).orElseThrow(() -> new NotFound("problem.session-not-found"));
     }
 
-    @SuppressWarnings("ReturnValueIgnored") // the row is to be there and locked; what it holds is read next
+    @SuppressWarnings("ReturnValueIgnored") // only checks and locks the row; it is read next
     Session lock(UUID id) {
         jdbc.sql("SELECT id FROM council_session WHERE id = ? FOR UPDATE")
                 .param(id)
@@ -118,7 +118,10 @@ class SessionTable {
                 .list();
     }
 
-    /** What belongs to sessions, by their ids; read apart from their own rows, so that no reader ever needs two connections. */
+    /**
+     * The child rows of sessions, by session id. They are read in separate queries, so that a caller never needs two
+     * connections.
+     */
     private record Parts(
             Map<UUID, List<SessionSeat>> seats,
             Map<UUID, List<AgendaPoint>> agenda,

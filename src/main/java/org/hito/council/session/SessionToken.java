@@ -11,7 +11,7 @@ import org.hito.workflow.task.InboxTasks;
 import org.hito.workflow.task.Notices;
 import org.springframework.stereotype.Component;
 
-/** Moves the token of {@code council-session} after the session has changed. */
+/** Advances the {@code council-session} process and its tasks after a session has changed. */
 @Component
 class SessionToken {
 
@@ -31,7 +31,7 @@ class SessionToken {
         processes.start(PROCESS, session.toString(), Map.of());
     }
 
-    /** Its task is due when it is held. */
+    /** Moves the task's due date to the session's new time. */
     void moved(UUID session, Instant planned) {
         tasks.due(PROCESS, session.toString(), planned);
     }
@@ -67,14 +67,14 @@ class SessionToken {
         processes.tell("council.session-cancelled", PROCESS, session.toString(), Map.of());
     }
 
-    /** The task of closing it is done, or whatever else it waited for is over. */
+    /** Completes the closing task or, if the process waits elsewhere, sends it the closing message. */
     void closed(UUID session) {
         if (!tasks.completeElsewhere(session.toString(), "UserTask_CloseSession", Map.of())) {
             processes.tell("council.session-closed", PROCESS, session.toString(), Map.of());
         }
     }
 
-    /** What the gateway reads. */
+    /** The process variables that the gateway reads. */
     Map<String, Object> facts(UUID session) {
         return Map.of("outcome", table.get(session).next().name());
     }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.hito.workflow.task.Notices;
 
-/** What the members of a body find in their inboxes about its sessions. */
+/** Sends and withdraws the in-app notifications about a session to its body's members. */
 final class SessionTold {
 
     private SessionTold() {}
@@ -22,7 +22,7 @@ final class SessionTold {
                 session.until());
     }
 
-    /** A session that ends before its hour is nothing to be told of any more. */
+    /** Withdraws the notifications of a session that ends before its scheduled time. */
     static void over(Notices notices, UUID session) {
         notices.withdraw(path(session));
     }

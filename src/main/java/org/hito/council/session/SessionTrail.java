@@ -12,7 +12,7 @@ import org.hito.council.body.Seat;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What the trail keeps of a session, in the stream of its body. What becomes of rounds stands where rounds are told of. */
+/** Writes the audit entries of a session, in the stream of its body. Its votes are logged with their rounds. */
 @Component
 class SessionTrail {
 
@@ -83,7 +83,7 @@ class SessionTrail {
                 .with("place", place));
     }
 
-    /** Somebody came, left, or is represented from now on. */
+    /** Records that a member arrived, left or is now represented by a substitute. */
     void attended(Session session, SessionSeat before, SessionSeat after) {
         trail.record(of(session, event(after))
                 .with("seat", after.seat().toString())
@@ -130,7 +130,7 @@ class SessionTrail {
                 .with("needed", needed));
     }
 
-    /** What is heard is taken up without a round. */
+    /** Records that an information-only item was opened, without a round. */
     void takenUp(Session session, AgendaPoint point, int present) {
         trail.record(of(session, point, "council.point-taken-up").with("present", present));
     }

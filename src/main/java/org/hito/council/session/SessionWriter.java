@@ -9,7 +9,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Writes what changed in a session, and nothing else. */
+/** Writes changes to sessions, updating only what changed. */
 @Component
 class SessionWriter {
 
@@ -62,7 +62,7 @@ class SessionWriter {
                         .toList());
     }
 
-    /** The order of the agenda, who presents each point and how long. */
+    /** Stores the order of the agenda, and each item's presenter and duration. */
     void arrange(UUID session, List<AgendaPoint> agenda) {
         jdbc.batchUpdate(
                 "UPDATE council_session_point SET place = ?, presenter = ?, minutes = ? WHERE session = ? AND number = ?",
@@ -73,7 +73,7 @@ class SessionWriter {
                         .toList());
     }
 
-    /** A point without a vote is taken up while so many seats are there. */
+    /** Opens an information-only item and stores how many seats are present. */
     void hear(UUID session, int number, int present) {
         jdbc.update(
                 "UPDATE council_session_point SET status = 'OPEN', present = ? WHERE session = ? AND number = ?",
@@ -90,7 +90,7 @@ class SessionWriter {
         jdbc.update("UPDATE council_session SET revision = revision + 1 WHERE id = ?", session);
     }
 
-    /** @param notice how it was convened, with what is added by moving it */
+    /** @param notice the description of how it was convened, including the note on rescheduling */
     void moved(UUID session, Instant planned, String notice) {
         jdbc.update(
                 "UPDATE council_session SET planned = ?, notice = ? WHERE id = ?",
@@ -142,7 +142,7 @@ class SessionWriter {
                 number);
     }
 
-    /** What was open when its round ended; nothing happens to a point that is not. */
+    /** Sets the status of the open agenda item whose round ended; other items are unchanged. */
     void ended(UUID item, AgendaStatus status) {
         jdbc.update(
                 "UPDATE council_session_point SET status = ? WHERE item = ? AND status = 'OPEN'", status.name(), item);
@@ -166,7 +166,7 @@ class SessionWriter {
                 number);
     }
 
-    /** A hand that is written down again leaves no objection to the first one standing. */
+    /** Recording a hand again clears any objection to the earlier one. */
     void hand(UUID session, int number, ShownHand hand) {
         jdbc.update(
                 """

@@ -17,7 +17,10 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Secretary or chair write down what members show by hand. A ballot that a member cast in person is never overwritten. */
+/**
+ * Records the votes of a show of hands, entered by the secretary or chair. A ballot that a member cast personally is never
+ * overwritten.
+ */
 @Component
 public class ShowHands {
 
@@ -67,7 +70,7 @@ public class ShowHands {
         }
     }
 
-    /** For one seat: somebody sits there who votes on the point, and has not voted otherwise than by a hand written down before. */
+    /** The permission for one seat: its attendee may vote on the item and has not voted, except by an earlier show of hands. */
     public static Permission permission(SessionSeat seat, AgendaPoint point, Round round) {
         RollSeat rolled = round.roll().stream()
                 .filter(it -> it.seat().equals(seat.seat()))

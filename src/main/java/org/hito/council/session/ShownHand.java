@@ -9,10 +9,11 @@ import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A vote that a member showed by hand and somebody else wrote down.
+ * A vote by show of hands, recorded by the secretary or chair.
  *
- * @param option number of what the hand was for, where the body chooses and it was for one, or null; the ballot has all of them
- * @param objection what the member said against how it was written down, or null
+ * @param option the option's number if the hand was for exactly one option of a choice, otherwise null; the ballot has all
+ *     of them
+ * @param objection the member's objection to how it was recorded, or null
  */
 public record ShownHand(
         UUID seat,
@@ -23,7 +24,10 @@ public record ShownHand(
         @Nullable String objection,
         @Nullable Instant objectedAt) {
 
-    /** The member has not voted on a device since; where nobody wrote down how, not otherwise. */
+    /**
+     * Whether this hand is still the seat's ballot, because the member has not voted on a device since. If the ballot does
+     * not record how it was cast, the votes are compared.
+     */
     public boolean stands(@Nullable Ballot ballot) {
         if (ballot == null || ballot.way() != null) {
             return ballot != null && ballot.way() == Way.HAND;

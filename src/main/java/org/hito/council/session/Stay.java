@@ -5,9 +5,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody in the room, or connected, for a seat.
+ * A period in which a person attended a session for a seat, in person or online.
  *
- * @param until null for whoever stayed to the end
+ * @param until null if they stayed to the end
  * @param represents the holder for whom a substitute attended; otherwise null, as in sessions of earlier releases
  * @param remoteSubstitute true for a substitute who is online; otherwise null
  */

@@ -17,8 +17,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The secretary or the chair notes who is there. The first time begins the session; later on it notes who comes and goes, also
- * for the point that is open. More than half an hour early, a session begins only with everybody present.
+ * The secretary or the chair records attendance. The first call begins the session; later calls record arrivals and
+ * departures, also for the open agenda item. A session can begin more than half an hour early only if everyone is present.
  */
 @Component
 public class TakeAttendance {
@@ -88,12 +88,12 @@ public class TakeAttendance {
         return context.session();
     }
 
-    /** Who may sit there today, as the form lists them. */
+    /** Returns the seats with today's holders and substitutes, as the form lists them. */
     public List<SessionSeat> seats(Session session) {
         return session.seats().isEmpty() ? roll.today(session.body()) : session.seats();
     }
 
-    /** True if the session begins by it. */
+    /** Records the attendance and returns true if that begins the session. */
     private boolean note(Session session, Map<UUID, AttendanceChoice> modes) {
         UUID id = session.id();
         boolean begins = session.status() == SessionStatus.CONVENED;
@@ -148,7 +148,7 @@ public class TakeAttendance {
         }
     }
 
-    /** Two people sign the minutes, so whoever keeps the session does not sit in the chair. */
+    /** Two different people sign the minutes, so the session's secretary may not attend as the chair's substitute. */
     private static void mustNotKeep(Session session, SessionSeat seat, AttendanceMode mode) {
         if (seat.position() == Position.CHAIR
                 && mode == AttendanceMode.SUBSTITUTE

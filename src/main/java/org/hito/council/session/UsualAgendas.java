@@ -12,13 +12,16 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What a body has on each of its agendas, proposed whenever somebody convenes it. Whoever may convene it may change that. */
+/**
+ * Stores a body's default agenda, which prefills the form for convening a session. Anyone who may convene the body may
+ * change it.
+ */
 @Component
 public class UsualAgendas {
 
     /**
-     * @param points as the form of convening takes them
-     * @param anyOther it ends with what those who are there bring up
+     * @param points in the format of the convening form
+     * @param anyOther the agenda ends with "any other business"
      */
     public record UsualAgenda(JsonNode points, boolean anyOther) {}
 

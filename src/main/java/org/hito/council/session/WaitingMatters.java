@@ -11,11 +11,11 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What waits for the agenda of a body, as a form offers it. */
+/** Offers a body's pending matters as form options for an agenda. */
 @Component
 public class WaitingMatters {
 
-    /** Ours: more than any session takes up. */
+    /** Hito's own limit: more than any session takes up. */
     private static final int ON_PAGE = 100;
 
     private final AgendaItems items;
@@ -33,7 +33,7 @@ public class WaitingMatters {
         return items.titles(body);
     }
 
-    /** Each with who wants it on the agenda, if anybody does. */
+    /** Each option names who proposed the matter for the agenda, if anyone did. */
     public List<FormOption> options(List<Titled> waiting) {
         Map<UUID, Proposal> proposed =
                 proposals.of(waiting.stream().map(Titled::id).toList());
@@ -47,7 +47,7 @@ public class WaitingMatters {
         return proposal == null ? item.title() : text("council.agenda.proposed-item", item.title(), proposal.name());
     }
 
-    /** A page offers the oldest in that field, and says how many wait. */
+    /** Limits the field to the oldest matters, and says how many are pending. */
     public Handed onPage(Handed form, String field) {
         int waiting = form.schema().field(field).map(it -> it.options().size()).orElse(0);
         return waiting <= ON_PAGE

@@ -71,7 +71,7 @@ public class WriteDownVote
         this.phoned = phoned;
     }
 
-    /** Somebody who votes in the round may not record the votes of others. */
+    /** A person who votes in the round may not record the votes of others. */
     @Override
     public Permission permission(RoundContext context) {
         return Permission.granted()
@@ -143,7 +143,7 @@ public class WriteDownVote
                         || sessions.canKeep(person, round.item().body()));
     }
 
-    /** Seats that may vote and have not. */
+    /** The seats that may vote and have not voted. */
     private static Set<UUID> free(Round round) {
         return round.roll().stream()
                 .filter(RollSeat::awaited)

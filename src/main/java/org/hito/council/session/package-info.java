@@ -1,7 +1,7 @@
 /**
- * Sessions of a body: convened with an agenda of several items, attended in person, at a distance or by substitutes, voted
- * on at the table and closed. A session keeps who was there and what was shown by hand; votes, recusals and conditions
- * stay with their round and are never copied. This package owns the model {@code council-session}.
+ * Sessions of a body: convening with an agenda, attendance in person, online or by substitutes, voting and closing. A
+ * session stores its attendance and shows of hands; votes, recusals and conditions belong to their round and are never
+ * copied. This package owns the process model {@code council-session}.
  */
 @NamedInterface("session")
 @ApiTag(ApiSubject.SESSIONS)

@@ -11,7 +11,7 @@ import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
-/** Tasks of a consultation belong to its initiative, are due at its date, and each is for one person. */
+/** Scopes the tasks of a consultation: they belong to its initiative, are due at its deadline, and are each for one person. */
 @Component
 class AdvisoryOpinionTasks implements TaskScopes {
 

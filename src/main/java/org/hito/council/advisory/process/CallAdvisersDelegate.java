@@ -8,7 +8,7 @@ import org.camunda.bpm.engine.variable.Variables;
 import org.hito.council.advisory.Consultations;
 import org.springframework.stereotype.Component;
 
-/** Hands the seats that were asked to the multi-instance task, without storing them as a variable. */
+/** Passes the consulted seats to the multi-instance task, without storing them as a variable. */
 @Component
 class CallAdvisersDelegate implements JavaDelegate {
 

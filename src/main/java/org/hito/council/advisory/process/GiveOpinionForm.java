@@ -2,5 +2,5 @@ package org.hito.council.advisory.process;
 
 import org.hito.council.advisory.Opinion;
 
-/** A personal opinion as it is filled in. */
+/** The form with an adviser's opinion. */
 public record GiveOpinionForm(Opinion opinion, String grounds) {}

@@ -8,7 +8,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** The opinion of an adviser, by the adviser's own task. */
+/** Handles the task in which an adviser gives an opinion. */
 @Component
 class GiveOpinionHandler implements FormHandler<GiveOpinionForm> {
 

@@ -7,7 +7,7 @@ import org.hito.council.advisory.Consultations;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** Until when opinions are taken. */
+/** Gives the process model the deadline of a consultation. */
 @Component("opinionDeadline")
 public class OpinionDeadline implements ModelBean {
 

@@ -1,3 +1,3 @@
-/** Delegates, the form handler and the bean that {@code advisory-opinion} asks. They translate and hold no rule. */
+/** The delegates, form handler and bean of {@code advisory-opinion}. They contain no business rules. */
 @org.jspecify.annotations.NullMarked
 package org.hito.council.advisory.process;

@@ -13,7 +13,10 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Opinions of advisory councils by API; an opinion itself is given by completing the adviser's own task. */
+/**
+ * The REST endpoints for reading consultations of advisory councils. An adviser gives an opinion by completing their own
+ * task.
+ */
 @RestController
 @RequestMapping("/api/opinions")
 class OpinionApi {

@@ -12,7 +12,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Beside an adviser's task: what is asked, with its papers. */
+/** Shows the question and its documents next to an adviser's task. */
 @Component
 class OpinionAside implements TaskAside {
 

@@ -10,7 +10,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** The page of a consultation: what is asked, who has answered what, and the way to the reader's own task. */
+/** The page of a consultation: the question, the answers so far, and a link to the user's own task. */
 @Controller
 class OpinionPages {
 
@@ -35,7 +35,7 @@ class OpinionPages {
         return "council/opinion";
     }
 
-    /** The one by which the reader answers. */
+    /** The id of the user's task for answering, or null. */
     private @Nullable String task(OpinionView opinion) {
         return tasks.page(opinion.initiative().id(), MyTasks.Scope.BOTH, null, PageLimit.MAX).items().stream()
                 .filter(it -> it.definition().equals("give-opinion"))

@@ -14,11 +14,11 @@ import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consultation of an advisory council, cut to what its reader may see.
+ * A consultation of an advisory council, limited to what the user may see.
  *
  * @param status OPEN or CLOSED
- * @param missing names of those who gave none, once it is closed
- * @param may what the reader may do now: close, or give an opinion by the own task
+ * @param missing the names of the advisers who did not answer, once it is closed
+ * @param may what the user may do now: close it, or give an opinion through their task
  */
 public record OpinionView(
         UUID id,

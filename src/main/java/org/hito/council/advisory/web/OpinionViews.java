@@ -27,7 +27,7 @@ import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Consultations with the names of those who were asked. */
+/** Builds the views of consultations, with the advisers' names. */
 @Component
 public class OpinionViews implements ApiView<OpinionContext, OpinionView> {
 

@@ -1,4 +1,4 @@
-/** Consultations of advisory councils and their opinions over HTTP. */
+/** The pages and REST endpoints for consultations of advisory councils. */
 @NullMarked
 package org.hito.council.advisory.web;
 

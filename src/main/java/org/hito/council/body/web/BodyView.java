@@ -13,13 +13,13 @@ import org.hito.council.rule.CouncilRule;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A body with its seats as held today.
+ * A body with its current seats.
  *
- * @param rule in words
- * @param ruleSentences the same one by one
- * @param ruleBeyondSeats what the rule asks of the seats held today and they cannot give, in words; usually nothing
- * @param settings the same as it is set
- * @param initiative the one that it belongs to, or null for a body of the community
+ * @param rule the voting rule as text
+ * @param ruleSentences the same, sentence by sentence
+ * @param ruleBeyondSeats the rule's requirements that the currently held seats cannot meet, as text; usually empty
+ * @param settings the rule's settings
+ * @param initiative the initiative that it belongs to, or null for a body of the community
  * @param retiredOn null while the body is active
  * @param communityCouncil whether new initiatives and model releases go to this council
  */
@@ -39,11 +39,11 @@ public record BodyView(
         boolean communityCouncil) {
 
     /**
-     * @param person user name of the holder, null for a vacant seat
-     * @param post what the holder is in the firm, in an advisory council
-     * @param chairFrom first day on which it will chair the body, once elected to
-     * @param outsideCluster of an advisory council: the institution is not among the firms of the initiative
-     * @param firmSeatedTwice of an advisory council: its firm has another seat, as two firms became one
+     * @param person the holder's username, or null for a vacant seat
+     * @param post the holder's position in their firm, in an advisory council
+     * @param chairFrom the first day of its term as chair, once elected
+     * @param outsideCluster in an advisory council, whether the institution is not among the initiative's firms
+     * @param firmSeatedTwice in an advisory council, whether its firm has another seat because two firms merged
      */
     @Schema(name = "BodySeat")
     public record SeatView(
@@ -64,11 +64,11 @@ public record BodyView(
     public record SubstituteView(String person, String name, LocalDate since, @Nullable LocalDate until) {}
 
     /**
-     * A rule with the day from which it holds.
+     * A voting rule with its effective date.
      *
-     * @param rule in words
-     * @param state PAST, IN_FORCE, PLANNED, or OVERRIDDEN where a newer version overtook it before its day
-     * @param by user name of whoever set it, or null for the rule from before versions were kept
+     * @param rule the rule as text
+     * @param state PAST, IN_FORCE, PLANNED, or OVERRIDDEN if a newer version replaced it before its date
+     * @param by the username of the person who set it, or null for a rule from before rules were versioned
      */
     public record RuleView(
             int version,
@@ -79,7 +79,7 @@ public record BodyView(
             @Nullable String by,
             OffsetDateTime at) {}
 
-    /** A rule that comes with the product, with what it is made after. */
+    /** A built-in voting rule, with the source that it is modelled on. */
     public record PackView(String id, String rule, List<String> ruleSentences, CouncilRule settings) {}
 
     public long filled() {

@@ -28,7 +28,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Bodies in the reader's language; anybody who is signed in may know who sits where and by which rules. */
+/** Builds the views of bodies in the user's language. Any signed-in user may see their members and rules. */
 @Component
 public class BodyViews implements ApiView<Body, BodyView> {
 
@@ -87,7 +87,7 @@ public class BodyViews implements ApiView<Body, BodyView> {
         return of(body);
     }
 
-    /** Firms that an advisory council has no seat for yet; null for every other body. */
+    /** The firms without a seat in an advisory council; null for other bodies. */
     @Nullable
     public List<String> freeFirms(Body body) {
         return body.kind() != BodyKind.ADVISORY_COUNCIL || body.initiative() == null
@@ -124,7 +124,10 @@ public class BodyViews implements ApiView<Body, BodyView> {
         return overridden ? "OVERRIDDEN" : version.from().isAfter(calendar.today()) ? "PLANNED" : "PAST";
     }
 
-    /** Made before the day of the other came, and holding by then, so that the other never did. */
+    /**
+     * Whether the later version was created before the other's date and took effect no later, so that the other never
+     * applied.
+     */
     private boolean overrides(RuleVersion later, RuleVersion version) {
         return later.version() > version.version()
                 && !later.from().isAfter(version.from())

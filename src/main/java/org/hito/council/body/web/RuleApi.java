@@ -11,7 +11,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Rules of bodies by API: every version, and the packs that come with the product. */
+/** The REST endpoints for voting rules: all versions of a body's rule, and the built-in rule packs. */
 @RestController
 class RuleApi {
 

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.format.annotation.DateTimeFormat;
 
 /**
- * A rule as an administrator types it; what the page leaves out is as the pack has it, a box without a tick is no.
+ * The form input for a voting rule. Omitted fields take the rule pack's values, and an unticked checkbox means false.
  *
- * @param from first day on which it holds, today if left out
+ * @param from the effective date; today if omitted
  */
 record RuleInput(
         @Nullable String pack,

@@ -1,4 +1,4 @@
-/** Bodies, seats and rules over HTTP, for whoever keeps them. */
+/** The pages and REST endpoints for bodies, seats and voting rules. */
 @NullMarked
 package org.hito.council.body.web;
 

@@ -8,7 +8,10 @@ import org.hito.council.condition.ConditionList;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** When the day of a condition is over; never, where it was over before and the condition is met late. */
+/**
+ * Supplies the date of a condition's due-date timer. The timer never fires for a condition that has already lapsed and is
+ * being met late.
+ */
 @Component("conditionOver")
 public class ConditionOver implements ModelBean {
 

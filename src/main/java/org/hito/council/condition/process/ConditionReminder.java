@@ -8,8 +8,8 @@ import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
 /**
- * When the owner of a condition is reminded of it. A cycle and not a day, so that a timer is left to move when the date is
- * extended after the reminder; its next turn by itself is never reached.
+ * Supplies the timer that reminds a condition's owner. It is a cycle rather than a date, so that a timer remains to be moved
+ * if the due date is extended after the reminder. The cycle's second run is never reached on its own.
  */
 @Component("conditionReminder")
 public class ConditionReminder implements ModelBean {

@@ -15,7 +15,10 @@ import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
-/** A condition is its owner's to meet and for the chair of its body or the secretary of its initiative to verify. */
+/**
+ * Defines who may do the tasks of a condition: its owner meets it, and the body's chair or the initiative's secretary
+ * verifies it.
+ */
 @Component
 class ConditionTasks implements TaskScopes {
 
@@ -42,9 +45,9 @@ class ConditionTasks implements TaskScopes {
         UUID initiative = condition.initiative();
         Map<String, UUID> holders = new HashMap<>();
         holders.put("owner", condition.owner());
-        // A chair who is recused from the item is no chair to its conditions, as long as somebody else can verify them.
+        // A chair who is recused from the matter does not verify its conditions, provided that another person can.
         holders.put("chair", initiative != null && chairIsRecused(condition) ? initiative : condition.body());
-        // Where there is no initiative there is no secretary of it: the chair alone remains.
+        // Without an initiative there is no secretary, so only the chair verifies.
         holders.put("secretary", initiative == null ? condition.body() : initiative);
         return new TaskScope(initiative, null, calendar.endOf(condition.due()), holders);
     }

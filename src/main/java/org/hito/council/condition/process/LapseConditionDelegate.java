@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.council.condition.LapseCondition;
 import org.springframework.stereotype.Component;
 
-/** The day is over and nothing was shown. */
+/** Lapses a condition whose due date passed without evidence. */
 @Component
 class LapseConditionDelegate implements JavaDelegate {
 

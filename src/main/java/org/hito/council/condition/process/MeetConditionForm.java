@@ -3,5 +3,5 @@ package org.hito.council.condition.process;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** How a condition was met. */
+/** The form in which the owner submits evidence that a condition was met. */
 public record MeetConditionForm(@Nullable String condition, String shown, @Nullable List<String> evidence) {}

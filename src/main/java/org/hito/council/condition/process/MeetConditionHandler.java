@@ -12,7 +12,7 @@ import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The owner shows how a condition was met. */
+/** Handles the task in which the owner submits evidence for a condition. */
 @Component
 class MeetConditionHandler implements FormHandler<MeetConditionForm> {
 

@@ -7,7 +7,7 @@ import org.hito.council.condition.LapseCondition;
 import org.hito.workflow.task.Reminders;
 import org.springframework.stereotype.Component;
 
-/** Tells the owner that the date comes near. */
+/** Reminds the owner that a condition is due soon. */
 @Component
 class RemindOwnerDelegate implements JavaDelegate {
 

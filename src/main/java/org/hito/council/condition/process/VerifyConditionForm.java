@@ -2,7 +2,7 @@ package org.hito.council.condition.process;
 
 import org.jspecify.annotations.Nullable;
 
-/** Whether what was shown is enough. */
+/** The form that accepts the evidence for a condition or sends it back. */
 public record VerifyConditionForm(
         @Nullable String condition, @Nullable String shown, Decision decision, @Nullable String grounds) {
 

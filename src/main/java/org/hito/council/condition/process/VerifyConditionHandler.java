@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Another person says whether a condition is met. */
+/** Handles the task in which a second person verifies the evidence for a condition. */
 @Component
 class VerifyConditionHandler implements FormHandler<VerifyConditionForm> {
 

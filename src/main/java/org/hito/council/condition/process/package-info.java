@@ -1,3 +1,3 @@
-/** Delegates, form handlers and the few beans that {@code condition-follow-up} asks. They translate and hold no rule. */
+/** The delegates, form handlers and beans that the {@code condition-follow-up} process calls. They contain no business rules. */
 @org.jspecify.annotations.NullMarked
 package org.hito.council.condition.process;

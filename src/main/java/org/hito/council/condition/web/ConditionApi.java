@@ -12,7 +12,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Conditions by API. Meeting and verifying them are tasks like any other. */
+/** The REST endpoints for reading conditions. Meeting and verifying a condition go through the task API. */
 @RestController
 @RequestMapping("/api/conditions")
 class ConditionApi {

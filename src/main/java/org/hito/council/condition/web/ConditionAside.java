@@ -10,7 +10,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Beside the tasks of a condition: what was approved with it, what was shown, and why it came back. */
+/** Shows context beside the tasks of a condition: the approved matter, the evidence, and why it was sent back. */
 @Component
 class ConditionAside implements TaskAside {
 

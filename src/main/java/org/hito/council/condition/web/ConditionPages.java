@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Which conditions wait to be met, by whom and until when; and each with its evidence and what the chair may do. */
+/** The pages for conditions: a list with owners and due dates, and a detail page with the evidence and the chair's actions. */
 @Controller
 @RequestMapping("/conditions")
 class ConditionPages {

@@ -12,18 +12,18 @@ import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A condition of a resolution with what became of it.
+ * A condition of a decision, as pages and the REST API show it.
  *
- * @param title of the item that was approved with it
- * @param owner user name of whoever has to meet it
- * @param ownerName how that person is called
- * @param late pending although its date is over
- * @param asked somebody still has to do something about it
- * @param lapsed when its day was over without it being met; one that stopped money may be met afterwards
- * @param grounds of whoever sent it back, extended or waived it last
- * @param consequence what follows when it lapses
- * @param motion round in which the body votes on waiving or extending it now, or null
- * @param may what the reader may do now: extend, waive, ask
+ * @param title of the matter that was approved with this condition
+ * @param owner user name of the person who has to meet it
+ * @param ownerName that person's display name
+ * @param late it is outstanding and past its due date
+ * @param asked it still needs action
+ * @param lapsed when its due date passed without it being met; a condition that froze money may still be met later
+ * @param grounds the reason for the latest return, extension or waiver
+ * @param consequence what happens when it lapses
+ * @param motion the open round in which the body votes on waiving or extending it, or null
+ * @param may the actions that the user may take now: extend, waive, ask
  */
 public record ConditionView(
         UUID id,

@@ -30,7 +30,7 @@ import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Conditions as their readers see them, with names. */
+/** Builds {@link ConditionView}s for the current user, with names and permitted actions. */
 @Component
 public class ConditionViews implements ApiView<ConditionContext, ConditionView> {
 

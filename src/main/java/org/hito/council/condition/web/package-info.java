@@ -1,4 +1,4 @@
-/** Conditions over HTTP: what is open, its evidence, and the acts of the chair. */
+/** The pages and REST endpoints for conditions. */
 @NullMarked
 package org.hito.council.condition.web;
 

@@ -14,7 +14,7 @@ import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.util.UriComponentsBuilder;
 
-/** Which decisions somebody asks for in an address, as it is written there; empty is left out. */
+/** The raw query parameters that filter the decision register. Empty values are ignored. */
 record AskedDecisions(
         @Nullable String body,
         @Nullable String initiative,
@@ -24,7 +24,7 @@ record AskedDecisions(
         @Nullable String q,
         @Nullable String review) {
 
-    /** In the place of what cannot be an id of ours: there is nothing about it. */
+    /** Replaces a malformed id, so that the filter matches nothing. */
     private static final UUID NOTHING = new UUID(0, 0);
 
     DecisionFilter filter() {
@@ -40,7 +40,7 @@ record AskedDecisions(
                 constant(DecisionFilter.Review.values(), review, "review"));
     }
 
-    /** What is asked for, for the record and for links. */
+    /** Returns the non-empty parameters, for the audit log and for links. */
     Map<String, String> told() {
         Map<String, String> told = new LinkedHashMap<>();
         put(told, "body", body);
@@ -53,7 +53,7 @@ record AskedDecisions(
         return told;
     }
 
-    /** The same as it stands in an address, without the question mark. */
+    /** Returns the parameters as a query string, without the question mark. */
     String query() {
         UriComponentsBuilder query = UriComponentsBuilder.newInstance();
         told().forEach((name, value) -> query.queryParam(name, "{" + name + "}"));
@@ -61,7 +61,7 @@ record AskedDecisions(
         return built.isEmpty() ? "" : built.substring(1);
     }
 
-    /** Does it ask for more than words and an outcome? */
+    /** Whether any filter other than search terms and outcome is set. */
     boolean more() {
         Map<String, String> told = told();
         told.keySet().removeAll(Set.of("q", "outcome"));

@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The register by API. */
+/** The REST endpoints for the decision register and members' voting records. */
 @RestController
 class DecisionApi {
 

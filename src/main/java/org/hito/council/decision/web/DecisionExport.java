@@ -20,7 +20,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** The register as a file, as far as its reader sees it and with the filter of the page; that it was taken is on record. */
+/**
+ * Exports the decisions that the user may see as CSV or PDF, with the page's filter. Each export is recorded in the audit
+ * log.
+ */
 @Component
 class DecisionExport {
 
@@ -52,7 +55,7 @@ class DecisionExport {
             "id",
             "chosen");
 
-    /** The same for people, in their language, behind what programs read. */
+    /** Columns repeated as text in the user's language, after the machine-readable ones. */
     private static final List<String> IN_WORDS = List.of("date", "outcome", "phase", "way");
 
     private final DecisionRegister register;

@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** What was resolved, by whom and when; each decision with what stands in its place and when it is looked at again. */
+/** The pages of the decision register: the list, a decision with its successor and review date, and members' voting records. */
 @Controller
 class DecisionPages {
 
@@ -122,7 +122,7 @@ class DecisionPages {
         return "council/round";
     }
 
-    /** @param whole whether the reader waits for the count, however long it takes */
+    /** @param whole whether to compute the voting records even if that is slow */
     @GetMapping("/bodies/{id}/members")
     String members(@PathVariable String id, @RequestParam(defaultValue = "false") boolean whole, Model model) {
         UUID body = Ids.of(id, "problem.body-not-found");

@@ -31,14 +31,14 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** The register on paper: what was asked for, by whom and when, and a line for each decision. */
+/** Prints the decision register as a PDF: the filter, who printed it and when, and one line per decision. */
 @Component
 class DecisionSheet {
 
-    /** More lines than this nobody reads on paper; the sheet says that there are more. */
+    /** The maximum number of lines; the PDF says so if there are more. */
     private static final int LONGEST = 500;
 
-    /** A decision in words. */
+    /** One decision, formatted for printing. */
     public record Line(
             String title,
             String about,
@@ -110,7 +110,7 @@ class DecisionSheet {
         return printer.print(new PdfSheet("council/decisions-sheet", values, language, id, now));
     }
 
-    /** What was asked for, side by side with its name. */
+    /** Returns each active filter as "label: value". */
     private List<String> asked(DecisionFilter filter) {
         List<String> asked = new ArrayList<>();
         add(asked, "q", filter.text());
@@ -137,7 +137,7 @@ class DecisionSheet {
                 .orElse(id.toString());
     }
 
-    /** Its name only where a decision about it was found: what the reader does not see has none. */
+    /** Returns the initiative's name only if the user can see a decision about it; otherwise its id. */
     private String initiative(UUID id) {
         return register.page(new DecisionFilter(null, id, null, null, null, null, null), null, 1).items().stream()
                 .map(Decision::initiative)

@@ -19,17 +19,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A decision in the register.
  *
- * @param id of the round that decided
+ * @param id of the round that made it
  * @param submission how often the matter came before the body, this time included
- * @param number of the round within the item
+ * @param number of the round within the matter
  * @param inSession voted in a session, not in writing
  * @param seats that were filled and not recused
- * @param conditions how many it carries
+ * @param conditions the number of attached conditions
  * @param pending how many of them are not settled
- * @param superseded another decision stands in its place
- * @param chosen names of what an election or a choice came to, or null where it was decided by yes or no
- * @param papersClosed the reader has a conflict of interest and reads no papers
- * @param may what the reader may do now: review
+ * @param superseded a later decision has replaced it
+ * @param chosen the winners of an election or choice, or null for a yes-or-no decision
+ * @param papersClosed the user has a conflict of interest and may not read the documents
+ * @param may the actions that the user may take now: review
  * @param integrityWarning present only if the decision is known to differ from the audit log, or its audit log is broken
  */
 public record DecisionView(
@@ -62,8 +62,8 @@ public record DecisionView(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String integrityWarning) {
 
     /**
-     * @param date null where it was looked at and no further day is planned
-     * @param due the day has come
+     * @param date null if the decision was reviewed and no further review is planned
+     * @param due the review date has been reached
      * @param by user name
      */
     public record ReviewView(

@@ -22,7 +22,7 @@ import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Decisions with names and in the time of the community. */
+/** Builds {@link DecisionView}s, with people's names and times in the community's time zone. */
 @Component
 class DecisionViews implements ApiView<ReviewDecision.Reviewed, DecisionView> {
 

@@ -4,16 +4,16 @@ import java.util.UUID;
 import org.hito.council.body.Position;
 
 /**
- * How a member took part. Called is cast, represented, recused and missed together.
+ * A member's voting record. {@code called} is the sum of cast, represented, recused and missed.
  *
  * @param person user name
- * @param institution of the seat, as it was called last
+ * @param institution the seat's latest name
  * @param seated holds the seat today
  * @param cast own ballots that counted, abstentions included
- * @param abstained how many of these abstained
- * @param represented ballots of a substitute for this person
- * @param missed no ballot
- * @param settled how many of the missed closed early, because no ballot could have changed them
+ * @param abstained how many of these were abstentions
+ * @param represented ballots that a substitute cast for this person
+ * @param missed rounds without a ballot
+ * @param settled how many missed rounds closed early because no ballot could have changed the result
  */
 public record MemberView(
         String person,

@@ -9,7 +9,7 @@ import org.hito.identity.PersonView;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Records of members with their names. */
+/** Adds people's names to members' voting records. */
 @Component
 class MemberViews {
 

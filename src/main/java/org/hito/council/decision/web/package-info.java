@@ -1,3 +1,6 @@
-/** The register of decisions as pages, interface and files. What a reader may see is cut below; here it is put in words. */
+/**
+ * The pages, REST endpoints and exports of the decision register. This package only formats; the parent package decides what
+ * a user may see.
+ */
 @org.jspecify.annotations.NullMarked
 package org.hito.council.decision.web;

@@ -12,7 +12,7 @@ import org.hito.workflow.task.TaskSubjects;
 import org.springframework.context.annotation.Bean;
 import org.springframework.stereotype.Component;
 
-/** An agreed task is for the person who does it, or for the secretary who asks somebody without an account. */
+/** Assigns the task of an action item to its assignee or, if the assignee has no account, to the secretary. */
 @Component
 class AgreedTasks implements TaskScopes {
 

@@ -12,7 +12,7 @@ import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Whoever has an agreed task tells what became of it, for the next agenda. */
+/** Handles the task in which the assignee reports on an action item, for review at the next session. */
 @Component
 class ReportAgreedTaskHandler implements FormHandler<ReportAgreedTaskForm> {
 

@@ -1,3 +1,6 @@
-/** The handler of the form that {@code agreed-task} asks, and whose its task is. They translate and hold no rule. */
+/**
+ * The form handler and task assignment of the {@code agreed-task} process, which follows up action items. They contain no
+ * business rules.
+ */
 @org.jspecify.annotations.NullMarked
 package org.hito.council.minutes.process;

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Agreed tasks by API. Doing them is a task like any other. */
+/** The REST endpoint that lists the action items to review at a session. They are completed through the task API. */
 @RestController
 class AgreedApi {
 

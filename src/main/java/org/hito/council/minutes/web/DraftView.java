@@ -9,12 +9,12 @@ import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The draft of minutes for those who read or word it.
+ * Draft minutes, as their readers and editors see them.
  *
- * @param digest of the text as it stands; whoever approves may name it, so that nothing is approved unread
- * @param until the last day for comments, or null where nobody was asked for them
- * @param open comments are still asked for, and nobody approves
- * @param points in the order in which the minutes tell them
+ * @param digest of the current text; the approver may send it, so that an unread version is never approved
+ * @param until the last day for comments, or null if none were requested
+ * @param open comments are still accepted, so the draft cannot be approved yet
+ * @param points in their order in the minutes
  */
 public record DraftView(
         UUID minutes,
@@ -26,9 +26,9 @@ public record DraftView(
         List<String> may) {
 
     /**
-     * @param id by which the form {@code word-point} is asked for
-     * @param number on the agenda; 0 is what was said outside of its points
-     * @param recorded what the record says of it, which nobody words
+     * @param id the id with which the form {@code word-point} is requested
+     * @param number on the agenda; 0 is other business
+     * @param recorded the generated, read-only parts
      */
     public record WordedPointView(
             UUID id,
@@ -42,13 +42,13 @@ public record DraftView(
             List<CommentView> comments,
             List<Part> recorded) {}
 
-    /** What was agreed to be done. */
+    /** An action item. */
     public record AgreedView(String text, String who, LocalDate until) {}
 
-    /** @param id is to be named by whoever words the point next */
+    /** @param id must be sent with the next edit of the agenda item */
     public record WordingView(UUID id, String by, String byName, OffsetDateTime at) {}
 
-    /** @param answered the point was worded since */
+    /** @param answered the agenda item was edited after this comment */
     public record CommentView(String by, String byName, OffsetDateTime at, String text, boolean answered) {}
 
     public boolean may(String act) {

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Drafts as their readers see them, with names. */
+/** Builds the {@link DraftView} of draft minutes, with people's names. */
 @Component
 class DraftViews implements ApiView<DraftId, DraftView>, PointComments {
 

@@ -7,7 +7,7 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 
-/** Minutes as a file with a name that tells which. */
+/** Builds the HTTP response that downloads a PDF of minutes under a descriptive file name. */
 final class MinutesDownload {
 
     private MinutesDownload() {}

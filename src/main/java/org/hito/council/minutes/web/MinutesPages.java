@@ -139,7 +139,7 @@ class MinutesPages {
         }
     }
 
-    /** Nothing that was typed is lost but the password. */
+    /** Returns to the form with all input except the password. */
     private static String tryAgain(
             UUID minutes, @Nullable String error, @Nullable String statement, RedirectAttributes flash) {
         flash.addFlashAttribute("signError", error);

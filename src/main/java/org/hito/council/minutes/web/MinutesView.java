@@ -13,18 +13,18 @@ import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Minutes for their readers.
+ * Minutes, as pages and the REST API show them.
  *
- * @param session the session that they tell of, or null
- * @param round the vote in writing that they tell of, or null
+ * @param session the session that they record, or null
+ * @param round the written vote that they record, or null
  * @param about when the session began, or when the correction was written
- * @param text in the language that was asked for; the Spanish one is the record. For a recused member, its annex
- *     omits the reasons of that point and so differs from the digest
- * @param corrects the minutes that these ones correct
+ * @param text in the requested language; the Spanish text is the official one. For a recused member, its annex omits the
+ *     reasons of that agenda item and so differs from the digest
+ * @param corrects the minutes that these correct
  * @param digest SHA-256 of the Spanish text as canonical JSON (RFC 8785)
- * @param entryHash hash of the entry of the trail that holds the digest
- * @param checkpoint last signed checkpoint of the trail when they were signed
- * @param may what the reader may do now: approve, sign, correct
+ * @param entryHash hash of the audit entry that contains the digest
+ * @param checkpoint the audit log's latest signed checkpoint when they were signed
+ * @param may the actions that the user may take now: approve, sign, correct
  */
 public record MinutesView(
         UUID id,
@@ -59,9 +59,9 @@ public record MinutesView(
             List<String> may) {}
 
     /**
-     * A vote in writing that has no minutes yet.
+     * A written vote that has no minutes yet.
      *
-     * @param secretaries who could keep them, the one who does if nobody is named first
+     * @param secretaries the possible secretaries, the default first
      */
     public record VoteView(UUID round, String title, OffsetDateTime closed, List<SecretaryView> secretaries) {}
 

@@ -24,7 +24,7 @@ import org.hito.platform.CommunityCalendar;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Minutes as their readers see them, with names. */
+/** Builds the {@link MinutesView}s for the current user, with people's names. */
 @Component
 public class MinutesViews {
 
@@ -83,7 +83,7 @@ public class MinutesViews {
                 .toList();
     }
 
-    /** A vote in writing that has no minutes yet. */
+    /** Builds the view of a written vote that has no minutes yet. */
     MinutesView.VoteView vote(Round it) {
         return new MinutesView.VoteView(
                 it.id(),

@@ -1,4 +1,4 @@
-/** Minutes over HTTP: read, corrected, approved, signed, and as paper. */
+/** The pages and REST endpoints for reading, correcting, approving, signing and downloading minutes. */
 @NullMarked
 package org.hito.council.minutes.web;
 

@@ -105,7 +105,7 @@ class BodyPages {
         return "council/body";
     }
 
-    /** Who may sit in a body, to be chosen by name. */
+    /** Returns the people who may hold a seat. */
     private List<PersonView> able() {
         return people.enabled().stream()
                 .filter(it -> !it.oversees())

@@ -1,4 +1,4 @@
-/** A body seen whole: who sits, which rule holds, what is open in any room of the module. It reads only. */
+/** The read-only overview of a body: its members, its rule, and its open business from all packages of the council module. */
 @NullMarked
 package org.hito.council.overview.web;
 

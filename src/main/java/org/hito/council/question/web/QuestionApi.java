@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What members ask about an item before they vote. */
+/** The REST endpoint that lists members' questions about a matter. */
 @RestController
 @RequestMapping("/api/rounds/{id}/questions")
 class QuestionApi {

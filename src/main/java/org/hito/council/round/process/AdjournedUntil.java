@@ -7,7 +7,7 @@ import org.hito.council.round.RoundOfItem;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** When an adjourned item is called again by itself. */
+/** Supplies the timer date on which an adjourned matter is called again. */
 @Component("adjournedUntil")
 public class AdjournedUntil implements ModelBean {
 

@@ -7,7 +7,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Chair or secretary call the body again. */
+/** Handles the task in which the chair or secretary calls a new vote after a round had no eligible voters left. */
 @Component
 class CallAgainHandler implements FormHandler<CallAgainForm> {
 

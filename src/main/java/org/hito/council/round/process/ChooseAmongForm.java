@@ -7,13 +7,13 @@ import org.hito.council.round.CastBallot.Said;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A ballot that chooses, as it is filled in: {@code option} where one is chosen, {@code chosen} where several are.
+ * The ballot form for an election or choice: {@code option} if one is chosen, {@code chosen} if several are.
  *
- * @param places how many it may mark, which is only shown
+ * @param places how many options may be marked; display only
  */
 public record ChooseAmongForm(@Nullable Integer places, @Nullable String option, @Nullable List<String> chosen) {
 
-    /** Stands among the options for a vote for none of them. */
+    /** The option value of a blank vote. */
     public static final String BLANK = "0";
 
     public Said said() {

@@ -19,7 +19,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The first ballot of a seat that is asked to choose, by its task. */
+/** Handles the task in which a seat casts its first ballot in an election or choice. */
 @Component
 public class ChooseAmongHandler implements FormHandler<ChooseAmongForm> {
 
@@ -76,7 +76,7 @@ public class ChooseAmongHandler implements FormHandler<ChooseAmongForm> {
         return check(form);
     }
 
-    /** No more than there are places, and a blank vote marks nothing else. */
+    /** Checks that no more options are marked than there are places, and that a blank vote marks nothing else. */
     public List<FieldError> check(ChooseAmongForm form) {
         List<String> marked = form.marked();
         if (marked.contains(ChooseAmongForm.BLANK) && marked.size() > 1) {

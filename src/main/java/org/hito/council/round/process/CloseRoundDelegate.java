@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.council.round.CloseRound;
 import org.springframework.stereotype.Component;
 
-/** Closes the round if its deadline did, and tells the gateways how it ended. */
+/** Closes the round if it is still open at its deadline, and passes how it ended to the process's gateways. */
 @Component
 class CloseRoundDelegate implements JavaDelegate {
 

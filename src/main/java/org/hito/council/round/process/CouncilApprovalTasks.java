@@ -12,7 +12,10 @@ import org.hito.workflow.task.TaskScopes;
 import org.hito.workflow.task.TaskSubjects;
 import org.springframework.stereotype.Component;
 
-/** Tasks of a round belong to its initiative and are due at its deadline; its chair is that of the body, its voters are those of the roll. */
+/**
+ * Supplies the initiative, due date and candidates of a round's tasks: the round's deadline, the body's chair and the voters
+ * on the roll.
+ */
 @Component
 class CouncilApprovalTasks implements TaskScopes, TaskSubjects {
 
@@ -39,7 +42,7 @@ class CouncilApprovalTasks implements TaskScopes, TaskSubjects {
         return new TaskScope(initiative, belonging.project(), belonging.deadline(), holders, belonging.voters());
     }
 
-    /** The title of the item: one task votes on milestones, projects, conditions and strategic matters. */
+    /** The matter's title, because the same task votes on milestones, projects, conditions and strategic matters. */
     @Override
     public Map<String, String> subjects(Collection<String> businessKeys) {
         return rounds.titles(businessKeys.stream().map(UUID::fromString).toList()).entrySet().stream()

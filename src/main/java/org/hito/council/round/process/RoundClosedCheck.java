@@ -6,7 +6,7 @@ import org.hito.council.round.RoundOfItem;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** Asked by the multi-instance task after each completion. */
+/** The completion condition of the multi-instance voting task: whether the round is closed. */
 @Component("roundClosed")
 public class RoundClosedCheck implements ModelBean {
 

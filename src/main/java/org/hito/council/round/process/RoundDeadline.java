@@ -7,7 +7,7 @@ import org.hito.council.round.RoundOfItem;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** When the timer of an open round is due. */
+/** Supplies the date of an open round's deadline timer. */
 @Component("roundDeadline")
 public class RoundDeadline implements ModelBean {
 

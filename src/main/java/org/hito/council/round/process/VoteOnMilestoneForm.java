@@ -7,7 +7,7 @@ import org.hito.council.round.Condition;
 import org.hito.council.rule.Vote;
 import org.jspecify.annotations.Nullable;
 
-/** The ballot as it is filled in. */
+/** The ballot form for a yes-or-no matter. */
 public record VoteOnMilestoneForm(Vote vote, @Nullable String grounds, @Nullable List<Row> conditions) {
 
     public record Row(String text, LocalDate due) {}

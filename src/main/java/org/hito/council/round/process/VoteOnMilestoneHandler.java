@@ -22,7 +22,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** The first ballot of a seat, by its task. */
+/** Handles the task in which a seat casts its first ballot on a yes-or-no matter. */
 @Component
 public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> {
 
@@ -62,7 +62,7 @@ public class VoteOnMilestoneHandler implements FormHandler<VoteOnMilestoneForm> 
         return offered(form, UUID.fromString(task.businessKey()), "vote").conditionallyRequiring("grounds");
     }
 
-    /** The ballot with what a member can say on that item. */
+    /** Returns the ballot form with the vote options allowed for that matter. */
     public FormSchema ballot(FormSchema form, UUID item, boolean secret) {
         FormSchema ballot = offered(form, item, "vote");
         return secret

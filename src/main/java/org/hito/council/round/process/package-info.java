@@ -1,4 +1,4 @@
-/** Delegates, the form handlers and the few beans that {@code council-approval} asks. They translate and hold no rule. */
+/** The delegates, form handlers and beans that the {@code council-approval} process calls. They contain no business rules. */
 @NullMarked
 package org.hito.council.round.process;
 

@@ -51,9 +51,9 @@ class BallotBox {
     }
 
     /**
-     * What a member fills in.
+     * A ballot form.
      *
-     * @param initial what it only shows
+     * @param initial its read-only values
      */
     record Paper(FormSchema schema, ObjectNode initial) {}
 
@@ -77,7 +77,7 @@ class BallotBox {
         return form.schema().localised(texts.of(form, locale));
     }
 
-    /** What the seat has said so far, as the form takes it. */
+    /** Returns the seat's current ballot as form data. */
     ObjectNode data(Round round, RoundView.@Nullable BallotView ballot) {
         ObjectNode data = paper(round).initial();
         Choice choice = round.item().choice();

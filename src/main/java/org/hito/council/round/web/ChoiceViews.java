@@ -10,15 +10,15 @@ import org.hito.council.rule.Choice;
 import org.hito.council.rule.ChoiceCount;
 import org.jspecify.annotations.Nullable;
 
-/** What is chosen among, as one reader may see it. */
+/** Builds the view of an election's or choice's options and counts for one user. */
 public final class ChoiceViews {
 
     private ChoiceViews() {}
 
     /**
-     * What was written about an option is closed to whoever has a conflict of interest, as the papers are.
+     * Notes on the options are hidden from a user with a conflict of interest, like the documents.
      *
-     * @param sealed whether the count is kept from the reader
+     * @param sealed whether the count is hidden from the user
      */
     public static RoundView.@Nullable ChoiceView of(Round round, boolean papersClosed, boolean sealed) {
         ChoiceCount count = round.choice();
@@ -42,7 +42,7 @@ public final class ChoiceViews {
                 choice.chairFrom());
     }
 
-    /** Before anything is voted on it. */
+    /** Builds the view before any vote. */
     public static RoundView.@Nullable ChoiceView of(Item item, List<Integer> ineligible, boolean papersClosed) {
         Choice choice = item.choice();
         return choice == null
@@ -68,7 +68,7 @@ public final class ChoiceViews {
         return choice == null ? null : choice.names(ballot.chosen());
     }
 
-    /** As the form of the ballot takes it. */
+    /** Returns the marked options as form values. */
     static List<String> marked(Ballot ballot) {
         return ballot.chosen().isEmpty()
                 ? List.of(ChooseAmongForm.BLANK)

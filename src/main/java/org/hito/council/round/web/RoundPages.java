@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The page of a round: what is asked, how it stands, and the reader's ballot. It works without script. */
+/** The page of a voting round: the matter, the current count and the user's ballot form. It works without JavaScript. */
 @Controller
 @RequestMapping("/rounds/{id}")
 class RoundPages {
@@ -79,7 +79,7 @@ class RoundPages {
         return "council/round";
     }
 
-    /** The count and the roll again, for the open page. */
+    /** Refreshes the count and the roll on the open page. */
     @GetMapping("/count")
     String count(@PathVariable String id, Model model) {
         Round round = access.visible(Ids.of(id));
@@ -124,14 +124,14 @@ class RoundPages {
         return "redirect:" + page(round);
     }
 
-    /** The vote ended meanwhile: what was written stays on the page, beside what came of it. */
+    /** The vote ended in the meantime: shows the result together with the text that the user had typed. */
     private String late(Round round, Model model, TypedForm typed) {
         pageModel.fill(round, model);
         model.addAttribute("late", typed.data().path("grounds").asString("").strip());
         return "council/round";
     }
 
-    /** The fields again, after an answer on which others depend. */
+    /** Re-renders the form's fields after an answer on which other fields depend. */
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     @PostMapping("/ballot/fields")
     String fields(

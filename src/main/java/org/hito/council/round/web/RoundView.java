@@ -28,26 +28,25 @@ import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A round as its reader may see it. While it is open the ballots of others are told by {@code voted} only; somebody who is
- * recused reads neither text nor papers.
+ * A voting round as the current user may see it. While it is open, other members' ballots may be shown only as
+ * {@code voted}. A recused user sees neither text nor documents.
  *
- * @param rule in words
- * @param ruleSentences the same one by one
+ * @param rule described in words
+ * @param ruleSentences the same, sentence by sentence
  * @param ruleVersion version of the body's rule that the round froze
- * @param secondCall the call before lapsed without a quorum
- * @param possible what is still possible, or what came of it
+ * @param secondCall the previous call lapsed without a quorum
+ * @param possible sentences on the outcomes still possible, or on the result
  * @param workingDaysLeft until the deadline of an open round, today not counted
- * @param choice what is chosen among, or null where the item is decided by yes or no
- * @param chosen names of what was chosen, once the round is closed; null where the item is decided by yes or no
- * @param consentUntil when the point is taken as approved unless somebody objects, or null
- * @param secret nobody learns who votes what, and nothing is counted before the end
- * @param secretVotes what was voted in secret, by nobody and in the order of a lot; null before a decision, and where the vote is not
- *     secret
- * @param secretGrounds why members voted so in secret, in the order of the alphabet: neither by whom nor with which vote
- * @param session the one that votes on it, or on whose agenda its item waits
- * @param may what the reader may do now: adjourn, ask, ballot, claim, close, deadline, object-to-consent, phone,
+ * @param choice the options, or null for a yes-or-no matter
+ * @param chosen names of the winning options once the round is closed; null for a yes-or-no matter
+ * @param consentUntil when the matter counts as approved unless a member objects, or null
+ * @param secret the ballots are secret, and nothing is counted before the end
+ * @param secretVotes the anonymous votes in random order; null before a decision, and if the vote is not secret
+ * @param secretGrounds the reasons given in a secret vote, in alphabetical order, without author or vote
+ * @param session the session that votes on it, or on whose agenda its matter waits
+ * @param may the actions that the user may take now: adjourn, ask, ballot, claim, close, deadline, object-to-consent, phone,
  *     propose-consent, recusal, reopen, resume, rule
- * @param parts seats and claims to which the reader may do it, for the page
+ * @param parts the seats and claims that the user may act on, for the page
  * @param statusKey the message key of the status, for the page
  */
 public record RoundView(
@@ -110,11 +109,11 @@ public record RoundView(
 
     /**
      * @param person user name of the holder, null for a vacant seat
-     * @param interested the institution is among the parties, so a recusal is proposed
-     * @param mine the reader holds it, or stands in for its holder
-     * @param whyRecused what was written for it, where no claim on the seat has it, for whoever reads the ballots
-     * @param substitute user name of whoever may stand in for the holder
-     * @param attending noted as present at the item in a session
+     * @param interested the institution is an interested party, so a recusal is proposed
+     * @param mine the user is its holder or substitute
+     * @param whyRecused the reason for a recusal that was not claimed, for users who may read the ballots
+     * @param substitute user name of the substitute
+     * @param attending present for this matter in a session
      * @param predecessor the name of the holder at the opening, if the vote has passed to a successor
      * @param vacated the holder left without voting, and nobody can cast the vote
      */
@@ -142,8 +141,8 @@ public record RoundView(
     /**
      * A recusal that another member claims.
      *
-     * @param upheld null until it is ruled
-     * @param mayRule the reader is the one who rules
+     * @param upheld null until there is a ruling
+     * @param mayRule the current user may rule on it
      */
     public record ClaimView(
             UUID id,
@@ -156,10 +155,10 @@ public record RoundView(
             boolean mayRule) {}
 
     /**
-     * @param vote of a ballot that chooses: in favour if it marks something, else an abstention
-     * @param chosen names of what it marks, where something is chosen
-     * @param by name of who cast it, where a substitute did so for the holder
-     * @param way how it was given; null where that was not written down
+     * @param vote for a choice: approve if any option is marked, otherwise abstain
+     * @param chosen names of the marked options, for a choice
+     * @param by name of the substitute, if one cast it for the holder
+     * @param way how it was cast; null if that was not recorded
      */
     public record BallotView(
             Vote vote,
@@ -173,18 +172,18 @@ public record RoundView(
             @Nullable Way way) {}
 
     /**
-     * What nobody in particular voted in secret.
+     * An anonymous vote of a secret ballot.
      *
-     * @param vote of a ballot that chooses: in favour if it marks something, else an abstention
-     * @param chosen names of what it marks, where something is chosen
+     * @param vote for a choice: approve if any option is marked, otherwise abstain
+     * @param chosen names of the marked options, for a choice
      */
     public record SecretVoteView(
             Vote vote, @Nullable String grounds, List<Condition> conditions, @Nullable List<String> chosen) {}
 
     /**
-     * The count now, or as it was when the round ended; until the closing without votes, if the rule says so.
+     * The current or final count. The rule may hide the votes until the closing.
      *
-     * @param valid null while the count is not told
+     * @param valid null while the count is hidden
      * @param present seats that attend or have voted
      */
     public record TallyView(
@@ -199,16 +198,16 @@ public record RoundView(
             @Nullable Outcome outcome) {}
 
     /**
-     * Several things to choose among.
+     * The options of an election or choice.
      *
      * @param places how many are chosen
-     * @param chairFrom first day on which whoever is chosen chairs the body, or null
+     * @param chairFrom the winner's first day as chair of the body, or null
      */
     public record ChoiceView(
             List<OptionView> options, int places, ChosenBy by, Tie tie, @Nullable LocalDate chairFrom) {}
 
     /**
-     * @param votes null while the count is not told
+     * @param votes null while the count is hidden
      * @param chosen known once the round is closed
      * @param withdrawn the candidate is no longer eligible and has left the ballot
      */
@@ -220,7 +219,7 @@ public record RoundView(
             boolean chosen,
             boolean withdrawn) {}
 
-    /** The outcome as a status is called beside other things. */
+    /** The outcome's key for a status badge. */
     public @Nullable String badge() {
         return outcome == null ? null : chosen == null ? outcome.name() : chosen.isEmpty() ? "NOT_CHOSEN" : "CHOSEN";
     }
@@ -233,7 +232,7 @@ public record RoundView(
         return FrozenText.lines(text);
     }
 
-    /** Everybody who voted in secret said the same, so the result tells the vote of each. */
+    /** Whether a secret vote was unanimous, so that its result reveals each member's vote. */
     public boolean tellsAll() {
         return secretVotes != null
                 && secretVotes.stream()

@@ -40,7 +40,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Cuts rounds to what the acting person may see, in that person's language. */
+/** Builds {@link RoundView}s in the current user's language, leaving out what the user may not see. */
 @Component
 public class RoundViews implements ApiView<Round, RoundView> {
 
@@ -187,7 +187,7 @@ public class RoundViews implements ApiView<Round, RoundView> {
                 .toList();
     }
 
-    /** What was written is closed to whoever has a conflict of interest, as the papers are. */
+    /** Reasons and conditions are hidden from a user with a conflict of interest, like the documents. */
     private static @Nullable List<SecretVoteView> secretVotes(Round round, boolean papersClosed) {
         List<Said> votes = round.secretVotes();
         Choice choice = round.item().choice();

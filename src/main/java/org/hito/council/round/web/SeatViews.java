@@ -14,7 +14,7 @@ import org.hito.identity.PersonView;
 import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
-/** The seats of one round as one reader may see them. */
+/** Builds the views of a round's seats and ballots for one user. */
 final class SeatViews {
 
     private final Round round;
@@ -25,7 +25,7 @@ final class SeatViews {
     private final Set<UUID> parts;
     private final CommunityCalendar calendar;
 
-    /** @param parts seats and claims that the reader may act on */
+    /** @param parts seats and claims that the user may act on */
     SeatViews(
             Round round,
             Map<UUID, PersonView> people,
@@ -71,14 +71,14 @@ final class SeatViews {
                 seat.vacated());
     }
 
-    /** The reasons of whoever upheld a claim stand beside it. */
+    /** Returns null for an upheld claim, whose reasons are shown with the claim. */
     private @Nullable String whyRecused(RollSeat seat) {
         RollSeat.Recusal recusal = seat.recusal();
         boolean read = seat.isOf(reader) || ballotsRead && !papersClosed;
         return recusal == null || recusal.kind() == RecusalKind.CLAIMED || !read ? null : recusal.grounds();
     }
 
-    /** What others wrote is closed to whoever has a conflict of interest, as the papers are; how they voted is not. */
+    /** A user with a conflict of interest sees how others voted, but not their reasons or conditions. */
     private RoundView.BallotView ballot(RollSeat seat, Ballot ballot) {
         boolean wordsClosed = papersClosed && !seat.isOf(reader);
         return new RoundView.BallotView(

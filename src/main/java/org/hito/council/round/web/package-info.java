@@ -1,6 +1,6 @@
 /**
- * Rounds over HTTP: the page that is read before voting, the ballot, and the acts of the chair. Both page and interface show the
- * same view of a round, cut to what its reader may see.
+ * The pages and REST endpoints for voting rounds: reading the matter, casting a ballot, and the chair's commands. Both use
+ * the same view of a round, limited to what the user may see.
  */
 @NullMarked
 package org.hito.council.round.web;

@@ -2,5 +2,5 @@ package org.hito.council.session.process;
 
 import org.jspecify.annotations.Nullable;
 
-/** What else goes on record before a session ends. */
+/** The form that closes a session, with an optional last remark. */
 public record CloseSessionForm(@Nullable String remark) {}

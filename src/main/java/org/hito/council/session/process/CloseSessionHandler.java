@@ -9,7 +9,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** The end of a session, by the task that asks for it once everything was treated. */
+/** Handles the task that closes a session after its last agenda item. */
 @Component
 @Irreversible("confirm.close-session")
 class CloseSessionHandler implements FormHandler<CloseSessionForm> {

@@ -198,7 +198,7 @@ public class ConveneSessionCommand
         return new UsualAgenda(points, true);
     }
 
-    /** What the rule asks for, and where nobody is told by mail, what members see instead. */
+    /** The help texts: the rule's notice period and, if no mail is sent, what members see instead. */
     private Map<String, String> help(Body body) {
         Locale language = LocaleContextHolder.getLocale();
         String days = texts.getMessage(
@@ -215,7 +215,7 @@ public class ConveneSessionCommand
         return help;
     }
 
-    /** What the body has on each agenda, except what still waits from the last one. */
+    /** Prefills the saved agenda's items, except those still pending from the last session. */
     private static void propose(UsualAgenda agenda, List<Titled> waiting, ObjectNode data) {
         ArrayNode others = data.putArray("others");
         agenda.points().forEach(point -> Optional.of(point)
@@ -228,7 +228,10 @@ public class ConveneSessionCommand
         data.put("anyOther", agenda.anyOther());
     }
 
-    /** Grounds for less notice are asked of whoever may give it, and only for a day that needs them. */
+    /**
+     * The condition that hides the reason for short notice. It is shown only to a user who may shorten the notice, and only
+     * for a date that needs it.
+     */
     private String onTime(Body body) {
         return mayShorten(body) ? "date >= \"" + noticePeriod.earliest(body.rule()) + "\"" : "true";
     }
@@ -241,7 +244,10 @@ public class ConveneSessionCommand
         return new FormOption(draft.minutes().toString(), draft.title());
     }
 
-    /** A secretary who convenes keeps the session; a chair names who does. Whoever presides does not keep it too. */
+    /**
+     * A secretary who convenes takes the minutes; a chair names who does. The person who presides cannot also be the
+     * secretary.
+     */
     private List<PersonView> secretaries(Body body) {
         List<PersonView> everybody = access.minuteTakers(body);
         List<PersonView> free = everybody.stream()
@@ -315,7 +321,7 @@ public class ConveneSessionCommand
         return Optional.ofNullable(typed).map(String::strip).filter(it -> !it.isEmpty());
     }
 
-    /** Between answers that are right by themselves, so that whoever convenes mends everything at once. */
+    /** Cross-field checks on the individually valid answers, so that the user can correct all errors at once. */
     private List<FieldError> check(Answers answers) {
         Body body = answers.text("body").map(UUID::fromString).map(bodies::get).orElse(null);
         if (body == null) {

@@ -7,14 +7,14 @@ import org.hito.council.session.SessionType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a body is called to.
+ * The form for convening a session.
  *
- * @param time in 24 hours, as the clocks of the community show it
- * @param items ids of what waits for the body
+ * @param time in 24-hour format, in the community's time zone
+ * @param items ids of the body's pending matters
  * @param secretary username
- * @param anyOther the agenda ends with what those who are there bring up
- * @param keepAgenda the other items are proposed again when the body is convened next
- * @param agendaName the same, but only for whoever chooses the agenda of that name
+ * @param anyOther the agenda ends with "any other business"
+ * @param keepAgenda saves the new items as the body's default agenda
+ * @param agendaName saves them as a named agenda
  */
 public record ConveneSessionForm(
         String body,
@@ -34,11 +34,13 @@ public record ConveneSessionForm(
         @Nullable String agendaName) {
 
     /**
-     * @param text may stay open for what is only heard
-     * @param onlyInSession never asked in writing, such as an election
-     * @param heard nothing is voted on it
-     * @param secret nobody learns who votes what on it
-     * @param before it comes before what waits for the body
+     * A new agenda item.
+     *
+     * @param text optional for an information-only item
+     * @param onlyInSession never voted on in writing, such as an election
+     * @param heard it is for information only, without a vote
+     * @param secret the ballots are secret
+     * @param before it comes before the pending matters
      */
     public record Other(
             String title,

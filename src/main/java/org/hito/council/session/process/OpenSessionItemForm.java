@@ -3,10 +3,10 @@ package org.hito.council.session.process;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which point is taken up, or left out.
+ * The form that opens an agenda item or leaves it out.
  *
  * @param point its number
- * @param then where a point that is left out goes
+ * @param then what happens to an item that is left out
  */
 public record OpenSessionItemForm(String point, Decision decision, @Nullable String grounds, @Nullable Then then) {
 

@@ -15,7 +15,7 @@ import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** The next point of the agenda, by the task that asks for it. */
+/** Handles the task that opens, or leaves out, the next agenda item. */
 @Component
 class OpenSessionItemHandler implements FormHandler<OpenSessionItemForm> {
 

@@ -4,7 +4,7 @@ import java.util.List;
 import org.hito.council.session.AttendanceChoice;
 import org.jspecify.annotations.Nullable;
 
-/** Who is there, one row for each filled seat in their order. */
+/** The attendance form, with one row per filled seat in seat order. */
 public record RecordAttendanceForm(List<Row> seats) {
 
     public record Row(@Nullable String name, AttendanceChoice mode) {}

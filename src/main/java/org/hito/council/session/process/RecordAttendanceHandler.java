@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Who is there: by the task that begins a session, and by its page whenever somebody comes or goes. */
+/** Handles the attendance form, both in the task that begins a session and later, when members arrive or leave. */
 @Component
 public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm> {
 
@@ -95,7 +95,7 @@ public class RecordAttendanceHandler implements FormHandler<RecordAttendanceForm
         return check(sessions.get(UUID.fromString(task.businessKey())), form);
     }
 
-    /** Nobody sits there for a seat without a substitute of that day. */
+    /** Rejects attendance by a substitute for a seat that has none on that day. */
     public List<FieldError> check(Session session, RecordAttendanceForm form) {
         List<SessionSeat> seats = filled(session);
         List<FieldError> errors = new ArrayList<>();

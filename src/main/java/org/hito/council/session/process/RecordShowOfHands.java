@@ -66,7 +66,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
 
     private static final String FORM = "show-of-hands";
 
-    /** Stands among the exceptions for whoever is there and raised no hand. */
+    /** The option for an attendee who raised no hand. */
     private static final String NOT_SHOWN = "NOT_SHOWN";
 
     private final DeployedForms forms;
@@ -103,10 +103,10 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
         this.json = json;
     }
 
-    /** The form with a row for each seat that is there and has not voted on a device of its own. */
+    /** The form, with a row for each present seat that has not voted on its own device. */
     public record Handed(FormSchema schema, ObjectNode data, List<UUID> seats) {
 
-        /** What cannot be changed: the names of the rows. */
+        /** The read-only values: the names in the rows. */
         public ObjectNode initial() {
             ObjectNode initial = data.deepCopy();
             initial.path("hands").forEach(row -> ((ObjectNode) row).remove(List.of("vote", "chosen")));
@@ -171,7 +171,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
         return rounds.item(point.item()).choice();
     }
 
-    /** The same, asking for whom the hands were; nobody gives grounds or sets conditions with that. */
+    /** Adapts the form to a choice: it asks for options, and has no reasons or conditions. */
     private FormSchema among(FormSchema asked, ChoiceCount count) {
         Choice choice = count.choice();
         List<FormOption> options =
@@ -193,7 +193,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
                         .hiding("everybody", "=true");
     }
 
-    /** No row marks more than there are places, or something beside a blank vote. */
+    /** Checks that no row marks more options than there are places, or an option together with a blank vote. */
     private List<FieldError> marks(ShowOfHandsForm form, @Nullable Choice choice) {
         List<ShowOfHandsForm.Hand> rows = Optional.ofNullable(form.hands()).orElse(List.of());
         return choice == null || choice.places() == 1
@@ -212,7 +212,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
                         .toList();
     }
 
-    /** What was written down before; several marks are made anew. */
+    /** Prefills a hand recorded earlier; multiple marks must be entered again. */
     private static void put(ShownHand hand, ObjectNode row, @Nullable Choice choice) {
         if (choice == null || choice.places() == 1) {
             row.put("vote", value(hand, choice));
@@ -255,7 +255,7 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
         return None.NONE;
     }
 
-    /** Seats whose hand may be written down. */
+    /** The seats whose hand may be recorded. */
     private List<SessionSeat> free(Session session, AgendaPoint point) {
         if (point.round() == null) {
             return List.of();
@@ -266,7 +266,10 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
                 .toList();
     }
 
-    /** What is noted of a seat, or else of everybody who is there, votes on the point and has not voted yet. */
+    /**
+     * Returns each seat's vote: the one in its row or else the common one, which applies to all present seats that may vote
+     * and have not voted.
+     */
     private static Map<UUID, String> shown(Handed handed, ShowOfHandsForm form, Set<UUID> free) {
         Map<UUID, String> shown = new LinkedHashMap<>();
         for (int i = 0; i < handed.seats().size(); i++) {
@@ -280,7 +283,10 @@ public class RecordShowOfHands implements InputCommand<PointContext, SentForm, N
         return shown;
     }
 
-    /** Rows with a hand of somebody who has voted or left since the form was opened: told there, for the rest to stay as typed. */
+    /**
+     * Reports an error on each row whose member has voted or left since the form was opened, so that the other rows retain
+     * their input.
+     */
     private static List<FieldError> overtaken(Handed handed, ShowOfHandsForm form, Set<UUID> free) {
         return IntStream.range(0, handed.seats().size())
                 .filter(it -> !free.contains(handed.seats().get(it)))

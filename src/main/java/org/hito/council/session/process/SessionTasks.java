@@ -10,7 +10,7 @@ import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
-/** A session is run by the chair of its body and by its secretary, who owns its tasks; they are due when it begins. */
+/** Assigns a session's tasks to the body's chair and to its secretary, who owns them. They are due when the session begins. */
 @Component
 class SessionTasks implements TaskScopes {
 

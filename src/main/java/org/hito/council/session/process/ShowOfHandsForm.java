@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What members showed by hand, one row for each seat that is there and has not voted, with what they all said.
+ * The form for a show of hands: one row per present seat that has not voted, with shared reasons and conditions.
  *
- * @param everybody what those did of whom nothing else is noted, or null
+ * @param everybody the vote of all rows that are left empty, or null
  */
 public record ShowOfHandsForm(
         @Nullable String everybody,
@@ -16,19 +16,19 @@ public record ShowOfHandsForm(
         @Nullable List<Row> conditions) {
 
     /**
-     * @param vote a vote, or the number of an option where one of several is chosen; null for what everybody did
-     * @param chosen numbers of options, where more than one is chosen
+     * @param vote a vote, or the number of an option in a single choice; null for the common vote
+     * @param chosen numbers of options, if more than one is chosen
      */
     public record Hand(@Nullable String name, @Nullable String vote, @Nullable List<String> chosen) {
 
-        /** Everything that is noted of the seat, or null. */
+        /** The row's vote or options as one string, or null. */
         @Nullable
         String noted() {
             return chosen == null || chosen.isEmpty() ? vote : String.join(SEVERAL, chosen);
         }
     }
 
-    /** Between the numbers of options that one hand was raised for. */
+    /** The separator between option numbers. */
     static final String SEVERAL = ",";
 
     public record Row(String text, LocalDate due) {}

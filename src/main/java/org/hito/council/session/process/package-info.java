@@ -1,3 +1,3 @@
-/** Form handlers of {@code council-session} and the scope of its tasks. They translate and hold no rule. */
+/** The form handlers and task assignment of the {@code council-session} process. They contain no business rules. */
 @org.jspecify.annotations.NullMarked
 package org.hito.council.session.process;

@@ -34,14 +34,14 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** Where an agenda is put into order, and files are added to its points. It works without script. */
+/** The page for ordering an agenda and attaching files to its items. It works without JavaScript. */
 @Controller
 @RequestMapping("/sessions/{id}")
 class AgendaPages {
 
     private static final String PAGE = "council/session-agenda";
 
-    /** A point with what is typed about it. */
+    /** An agenda item with the user's input for it. */
     record Row(SessionView.PointView point, @Nullable String presenter, @Nullable String minutes, boolean secret) {}
 
     private final SessionAccess access;

@@ -13,11 +13,11 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The agendas among which whoever convenes a body chooses, beside its usual one. */
+/** The REST endpoint that lists a body's named agendas, which a convener may choose instead of the default one. */
 @RestController
 class AgendasOfBody {
 
-    /** @param id with which {@code GET /api/forms/convene-session?about=} begins with its points */
+    /** @param id pass it to {@code GET /api/forms/convene-session?about=} to prefill the form with this agenda */
     record AgendaView(UUID id, String name) {}
 
     private final NamedAgendas agendas;

@@ -20,7 +20,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What speaks against calling a body to a session like that, and does not forbid it; told before it is convened. */
+/**
+ * Finds non-blocking warnings about a planned session, such as too few filled seats for a quorum. They are shown before it
+ * is convened.
+ */
 @Component
 class ConveneWarnings {
 
@@ -41,7 +44,7 @@ class ConveneWarnings {
         this.texts = texts;
     }
 
-    /** Nothing of a day and an hour that are none. */
+    /** An invalid date or time produces no warning. */
     List<String> of(UUID id, @Nullable String date, @Nullable String time) {
         Body body = bodies.get(id);
         access.convening(body).require();
@@ -60,7 +63,7 @@ class ConveneWarnings {
                 : Optional.empty();
     }
 
-    /** An hour of today that is past; a past day is refused. */
+    /** Warns of a time today that has passed; a past day is rejected elsewhere. */
     private Optional<Reason> over(@Nullable String date, @Nullable String time) {
         if (date == null || time == null) {
             return Optional.empty();

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Votes that members give by phone on what is asked in writing. */
+/** The REST endpoint that lists the votes given by phone in a written vote. */
 @RestController
 @RequestMapping("/api/rounds/{id}/phoned-votes")
 class PhoneApi {

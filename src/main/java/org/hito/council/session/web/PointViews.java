@@ -41,7 +41,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Points of an agenda, cut to what the acting person may see of their items and may do. */
+/** Builds the views of agenda items, limited to what the current user may see and do. */
 @Component
 class PointViews {
 
@@ -89,7 +89,7 @@ class PointViews {
                 .toList();
     }
 
-    /** The session's own, or the written vote that was put off to it. */
+    /** Returns the session's own round, or the written vote that was postponed to it. */
     private @Nullable Round round(AgendaPoint point, Map<UUID, Round> voted) {
         UUID own = point.round();
         return own == null ? rounds.last(point.item()).orElse(null) : voted.get(own);
@@ -157,7 +157,7 @@ class PointViews {
                 may(session, point, own, standing));
     }
 
-    /** Whoever sits there now for each of those seats. */
+    /** Returns the names of the people now present for the matching seats. */
     private static List<String> there(
             Session session, Round round, Predicate<RollSeat> wanted, Map<UUID, PersonView> names) {
         Set<UUID> seats =
@@ -240,7 +240,7 @@ class PointViews {
                         .orElse(null);
     }
 
-    /** What a session asks for, and the ballot, which is the business of the round. */
+    /** The permitted actions: those of the session, plus voting, which the round decides. */
     private List<String> may(Session session, AgendaPoint point, @Nullable Round round, SessionStanding standing) {
         UUID reader = standing.person();
         boolean votes = point.status() == AgendaStatus.OPEN

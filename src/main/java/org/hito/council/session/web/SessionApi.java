@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 @RequestMapping("/api/sessions")
 class SessionApi {
 
-    /** A form that an act takes, with what it begins with. */
+    /** The form of a command, with its initial data. */
     record FormOfAct(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {
 
         static FormOfAct of(FormSchema schema, ObjectNode data) {

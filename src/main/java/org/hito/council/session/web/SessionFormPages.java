@@ -96,7 +96,7 @@ class SessionFormPages {
         return form.offering(nothingWaits ? schema.without("items", "others.before") : schema);
     }
 
-    /** @param chosen the agenda with whose points the form begins, or null for the usual one */
+    /** @param chosen the saved agenda that prefills the form, or null for the default one */
     private Around around(UUID body, @Nullable UUID chosen, Model model) {
         String name = bodies.get(body).name();
         String path = "/bodies/" + body;

@@ -12,7 +12,7 @@ import org.hito.council.session.SessionContext;
 import org.hito.council.session.SessionStanding;
 import org.springframework.stereotype.Component;
 
-/** The {@code may} entries of an agenda point. */
+/** Lists the actions that the user may take on an agenda item: its {@code may} entries. */
 @Component
 class SessionMay {
 

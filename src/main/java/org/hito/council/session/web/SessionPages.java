@@ -22,7 +22,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The page of a session: what is on now and the way to the ballot, and for whoever runs it the acts. It works without script. */
+/**
+ * The page of a session: the current agenda item, a link to its ballot, and the commands of the chair and secretary. It
+ * works without JavaScript.
+ */
 @Controller
 @RequestMapping("/sessions/{id}")
 class SessionPages {
@@ -84,7 +87,7 @@ class SessionPages {
         return "council/session";
     }
 
-    /** What is on now again, for the open page; a page that shows another state is loaded anew. */
+    /** Refreshes the current agenda item on the open page; if the session's state has changed, the whole page reloads. */
     @GetMapping("/now")
     String now(
             @PathVariable String id,

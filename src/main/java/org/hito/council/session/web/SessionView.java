@@ -26,17 +26,18 @@ import org.hito.platform.PastMoment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A session as its reader may see it.
+ * A session as the current user may see it.
  *
- * @param notice how it was convened, in words
+ * @param notice a description of how it was convened
  * @param secretary the secretary named in the invitation
  * @param officers who presided and took the minutes, oldest first; before the session, who is named to act
  * @param until when it is planned to end
- * @param present seats at which somebody sits now
+ * @param present seats that are present now
  * @param seats filled seats of the body
- * @param quorum seats that a point asks for at which nobody is recused
+ * @param quorum seats required for an item from which nobody is recused
  * @param grounds why it was cancelled
- * @param may what the reader may do now: attendance, cancel, add, arrange, move, relocate, remark, close, apologies, officers, approve-agenda
+ * @param may the actions that the user may take now: attendance, cancel, add, arrange, move, relocate, remark, close,
+ *     apologies, officers, approve-agenda
  */
 public record SessionView(
         UUID id,
@@ -64,7 +65,7 @@ public record SessionView(
         List<RemarkView> remarks,
         List<String> may) {
 
-    /** With its scheme, or as people copy it: "meet.google.com/abc". */
+    /** A URL, with its scheme or as people copy it: "meet.google.com/abc". */
     private static final Pattern ADDRESS = Pattern.compile(
             "(?i)(?:https?://|(?<![\\w@.-])(?:[a-z0-9-]+\\.)+[a-z]{2,}/)" + "[^\\s<>\"]*[^\\s<>\".,;:)]");
 
@@ -77,14 +78,14 @@ public record SessionView(
 
     /**
      * @param holder who holds the seat, or null for a vacant one
-     * @param substitute who may sit there instead
-     * @param attends who sits or sat there, or null if nobody did
-     * @param now how the seat attends at this moment
-     * @param mine the reader holds it or stands in for its holder
-     * @param arrived when somebody first came for it
-     * @param stays everybody who sat there, from when to when
+     * @param substitute who may attend instead
+     * @param attends the current or last attendee, or null if there was none
+     * @param now the current attendance mode
+     * @param mine the user is its holder or substitute
+     * @param arrived the first arrival for this seat
+     * @param stays all periods of attendance
      * @param excused the holder sent apologies
-     * @param apologies what the holder said with them; for whoever runs the session, and the holder
+     * @param apologies their text; shown only to the chair, the secretary and the holder
      */
     public record SeatLine(
             UUID seat,
@@ -119,30 +120,33 @@ public record SessionView(
             Who who, AttendanceMode mode, OffsetDateTime from, @Nullable OffsetDateTime until, boolean remote) {}
 
     /**
-     * @param text what is asked, where no round tells it yet; null for a reader to whom the papers are closed
-     * @param round page with papers, ballot and count: of the session, or the written vote that was put off to it
+     * An agenda item.
+     *
+     * @param text the matter's text, if no round shows it yet; null if the documents are hidden from the user
+     * @param round the round with the documents, ballot and count: the session's own, or the written vote that was postponed
+     *     to it
      * @param opened the round is the session's own
-     * @param present seats that are there and may vote, as they were when the point ended; 0 before
-     * @param needed seats that its quorum asks for at that moment
-     * @param possible what is still possible, or what came of it
-     * @param consentUntil when it is taken as approved unless somebody objects, or null
+     * @param present seats that are present and may vote, as of the end of the item; 0 before
+     * @param needed seats that its quorum required at that moment
+     * @param possible sentences on the outcomes still possible, or on the result
+     * @param consentUntil when it counts as approved unless a member objects, or null
      * @param cast ballots so far, of {@code seats} that may vote
-     * @param chosen names of what was chosen; null where the point is decided by yes or no, and until it is closed
+     * @param chosen names of the winning options; null for a yes-or-no matter, and until it is closed
      * @param recusals who may not vote, by institution
-     * @param voted the reader has voted, or somebody wrote down the reader's hand
-     * @param onlyInSession it is never asked in writing
-     * @param place from 1, in the order of the agenda; {@code number} is the address of the point and stays
-     * @param heard nothing is voted on it; {@code count} ends it
-     * @param last it stays behind whatever else is on the agenda
+     * @param voted the user has voted, or their hand was recorded
+     * @param onlyInSession it is never voted on in writing
+     * @param place from 1, in agenda order; {@code number} is the item's fixed identifier
+     * @param heard it is for information only; {@code count} ends it
+     * @param last it stays at the end of the agenda
      * @param presenter who presents it, or null
-     * @param minutes how long it is planned to take, or null
-     * @param secret nobody learns who votes what on it
-     * @param papers what members read before; none for a reader to whom they are closed
-     * @param guests who comes for this point without a seat
-     * @param choice what is chosen among, or null where the point is decided by yes or no
-     * @param awaited names of those who are there, may vote on the open point and have not
-     * @param silent names of those who are there and do not vote on the open point
-     * @param may what the reader may do now: vote, open, leave-out, hands, count, object, propose-consent,
+     * @param minutes its planned duration, or null
+     * @param secret the ballots are secret
+     * @param papers the documents to read beforehand; empty if they are hidden from the user
+     * @param guests guests who attend for this item
+     * @param choice the options, or null for a yes-or-no matter
+     * @param awaited names of those present who may vote on the open item and have not
+     * @param silent names of those present who do not vote on the open item
+     * @param may the actions that the user may take now: vote, open, leave-out, hands, count, object, propose-consent,
      *     object-to-consent, paper, guest
      */
     public record PointView(
@@ -201,7 +205,7 @@ public record SessionView(
             return outcome == null ? "DECIDED" : outcome.name();
         }
 
-        /** As the status of a point is called beside other things. */
+        /** The key of the agenda item's status badge. */
         public String badge() {
             return switch (status) {
                 case WAITING -> "TO_COME";
@@ -215,12 +219,12 @@ public record SessionView(
     public record RecusalLine(String institution, RecusalKind kind) {}
 
     /**
-     * A vote that was shown by hand.
+     * A vote by show of hands.
      *
-     * @param vote null while it is told only to the member and to whoever wrote it down
-     * @param option name of what the hand was for, where the body chooses one of several, or null
+     * @param vote null while only the member and the person who recorded it may see it
+     * @param option name of the option in a single choice, or null
      * @param changed the member has voted otherwise since
-     * @param mine it is the reader's
+     * @param mine it is the user's own
      */
     public record HandView(
             UUID seat,
@@ -244,7 +248,7 @@ public record SessionView(
         return PastMoment.read() == null && may.contains(act);
     }
 
-    /** Where to join from afar: the first address in its place, or null. */
+    /** The link for joining online: the first URL in the place, or null. */
     public @Nullable String link() {
         Matcher address = ADDRESS.matcher(place);
         if (!address.find()) {
@@ -254,7 +258,7 @@ public record SessionView(
         return found.matches("(?i)https?://.*") ? found : "https://" + found;
     }
 
-    /** The place without that address. */
+    /** The place without that URL. */
     public String room() {
         return ADDRESS.matcher(place).replaceFirst("").replaceAll("^[\\s·,;:(-]+|[\\s·,;:(-]+$", "");
     }
@@ -263,12 +267,12 @@ public record SessionView(
         return status.ahead();
     }
 
-    /** As the status of a session is called beside other things. */
+    /** The key of the session's status badge. */
     public String badge() {
         return status == SessionStatus.OPEN ? "UNDER_WAY" : status.name();
     }
 
-    /** The same as long as nothing of what its page offers changes. */
+    /** A fingerprint that changes whenever the page's available actions do. */
     public String state() {
         return status + "-" + present + "-" + officers.size()
                 + agenda.stream()
@@ -284,12 +288,12 @@ public record SessionView(
                 .orElse(null);
     }
 
-    /** Whoever runs it cannot close it yet: the point that is open keeps it. */
+    /** Whether an open agenda item prevents the chair or secretary from closing the session. */
     public boolean held() {
         return status == SessionStatus.OPEN && now() != null && may("attendance") && !may("close");
     }
 
-    /** What closing does with the points that nobody came to: text, next or waiting, as its sentences are called. */
+    /** The message key suffix that explains what closing does with the remaining items: text, next or waiting. */
     public String closing() {
         List<PointView> left = agenda.stream()
                 .filter(it -> it.status() == AgendaStatus.WAITING && !it.last())

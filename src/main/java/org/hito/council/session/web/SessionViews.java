@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Sessions as their readers see them, with names. */
+/** Builds {@link SessionView}s for the current user, with people's names. */
 @Component
 class SessionViews {
 

@@ -1,4 +1,4 @@
-/** Sessions over HTTP: agenda, attendance, points at the table. */
+/** The pages and REST endpoints for sessions: agenda, attendance and voting on agenda items. */
 @NullMarked
 package org.hito.council.session.web;
 
