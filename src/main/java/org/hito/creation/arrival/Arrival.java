@@ -7,11 +7,11 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an initiative came here.
+ * The import of an initiative that began before Hito, with the council's confirmation.
  *
- * @param phase where it stood, or null where it operated already
- * @param item what the council was asked last, or null while it was not
- * @param passed milestones decided before, in order
+ * @param phase its phase at the import, or null if it was already operating
+ * @param item the latest matter that asks the council to confirm it, or null if there is none
+ * @param passed milestones decided before the import, in order
  */
 public record Arrival(
         UUID initiative,
@@ -23,7 +23,7 @@ public record Arrival(
         List<PassedMilestone> passed) {
 
     public enum Confirmation {
-        /** No council was asked yet: there was none when it came. */
+        /** No council has been asked yet, because there was none at the import. */
         OPEN,
         ASKED,
         CONFIRMED,

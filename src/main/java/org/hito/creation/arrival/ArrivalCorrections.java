@@ -13,7 +13,7 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Keeps what was told rightly of an initiative that was brought in, and beside it on record what was said before. */
+/** Stores corrections to the history of an imported initiative, and logs the previous values. */
 @Component
 class ArrivalCorrections {
 
@@ -26,8 +26,8 @@ class ArrivalCorrections {
     }
 
     /**
-     * @param launched when its official launch was said to be, or null where it is told with its phase
-     * @return whether anything is told otherwise than before
+     * @param launched the previously recorded launch date, or null if it is recorded with its phase
+     * @return whether anything changed
      */
     boolean record(UUID id, List<PassedMilestone> before, CorrectArrivalForm form, @Nullable LocalDate launched) {
         Map<Phase, PassedMilestone> said =

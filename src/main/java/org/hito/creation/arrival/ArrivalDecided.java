@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Keeps what the council said of an initiative that was brought in; its work goes on either way. */
+/** Records whether the council confirmed an imported initiative. Its work continues either way. */
 @Component
 class ArrivalDecided {
 
@@ -47,7 +47,7 @@ class ArrivalDecided {
         }
     }
 
-    /** The chair put the same question to the vote again. */
+    /** Finds the import if the chair put the same matter to the vote again. */
     private Optional<Arrival> again(UUID item) {
         return Optional.ofNullable(successions.of(List.of(item)).earlier().get(item))
                 .flatMap(it -> arrivals.ofItem(it.item()))

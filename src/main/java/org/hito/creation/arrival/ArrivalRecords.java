@@ -9,7 +9,7 @@ import org.hito.audit.record.RecordDeclaration;
 import org.hito.audit.record.RecordType;
 import org.springframework.stereotype.Component;
 
-/** Declares initiatives that were brought in after they had begun, with the minutes of their earlier milestones. */
+/** Declares the record types of imported initiatives and the minutes of their earlier milestones. */
 @Component
 class ArrivalRecords implements RecordDeclaration {
 

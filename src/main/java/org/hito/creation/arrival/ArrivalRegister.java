@@ -14,8 +14,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * What is on record of initiatives that were brought in. Whoever sees one may know of it and reads its minutes. A milestone that
- * was told as decided by mistake is kept with its minutes, and stands behind the initiative no more.
+ * Stores the import record and earlier milestones of initiatives that began before Hito. Anyone who sees the initiative may
+ * read them and their minutes. A milestone entered as decided by mistake stays stored with its minutes, but no longer counts
+ * as passed.
  */
 @Component
 public class ArrivalRegister {
@@ -38,7 +39,7 @@ public class ArrivalRegister {
         this.jdbc = jdbc;
     }
 
-    /** Empty where the initiative began here. */
+    /** Returns empty if the initiative began in Hito. */
     public Optional<Arrival> of(UUID initiative) {
         return jdbc.sql(SELECT + " a.initiative = ?")
                 .param(initiative)
@@ -50,7 +51,7 @@ public class ArrivalRegister {
         return jdbc.sql(SELECT + " a.item = ?").param(item).query(ROW).optional();
     }
 
-    /** Those that came before there was a council, and were not put to it since. */
+    /** Returns the initiatives that were imported before there was a council and have not been submitted to it since. */
     List<UUID> neverAsked() {
         return jdbc.sql(
                         "SELECT initiative FROM creation_arrival WHERE confirmation = 'OPEN' ORDER BY brought_at, initiative")
@@ -71,7 +72,7 @@ public class ArrivalRegister {
                 .update();
     }
 
-    /** The last word on how a milestone was decided. */
+    /** Stores or replaces how a milestone was decided. */
     void tell(UUID initiative, PassedMilestone it) {
         jdbc.sql(
                         """
@@ -89,7 +90,7 @@ public class ArrivalRegister {
                 .update();
     }
 
-    /** The day and decider of a milestone, told rightly; its minutes stay. */
+    /** Corrects the date and decider of a milestone; its minutes are unchanged. */
     void correct(UUID initiative, Phase phase, LocalDate day, String by) {
         jdbc.sql(
                         """
@@ -100,7 +101,7 @@ public class ArrivalRegister {
                 .update();
     }
 
-    /** Where it stood is told rightly. */
+    /** Corrects the phase in which the initiative was imported. */
     void stood(UUID initiative, @Nullable Phase phase) {
         jdbc.sql("UPDATE creation_arrival SET phase = :phase WHERE initiative = :initiative")
                 .param("phase", phase == null ? null : phase.name())

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * The subject of the commands about an initiative's arrival.
+ * The subject of commands on an initiative's import.
  *
- * @param recorded null if the initiative began here
+ * @param recorded null if the initiative began in Hito
  */
 public record ArrivalSubject(Initiative initiative, @Nullable Arrival recorded) {
 

@@ -31,7 +31,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Asks the council to confirm the phase of an initiative that was brought in, and the earlier decisions in its workbooks. The director
+ * Asks the council to confirm the phase of an imported initiative, and the earlier decisions in its workbooks. The director
  * asks again after a rejection, or if there was no council before.
  */
 @CommandRoute(
@@ -114,7 +114,8 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
     }
 
     /**
-     * Has the council confirm an imported workbook. It joins the question about the arrival if that has not been put yet.
+     * Asks the council to confirm an imported workbook. It is included in the matter about the initiative's import if that
+     * has not been submitted yet.
      *
      * @param decisions a line for each earlier decision in it
      */
@@ -130,7 +131,7 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
         }
     }
 
-    /** Asks by itself, unless the director was faster. */
+    /** Submits the confirmation automatically, unless the director has already done so. */
     @Transactional
     void late(UUID id) {
         boolean asks = initiatives.change(id, it -> {
@@ -148,7 +149,7 @@ public class AskToConfirm implements ButtonCommand<ArrivalSubject, Arrival>, Com
         }
     }
 
-    /** The council that confirms it, or null while there is none. */
+    /** Returns the council that confirms the import, or null if there is none yet. */
     public @Nullable UUID council(Initiative initiative) {
         return initiative.body() == null ? around.council() : initiative.body();
     }

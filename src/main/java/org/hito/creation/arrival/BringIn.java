@@ -20,7 +20,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Begins the life of an initiative here where it stands. When it is done, the first task of its phase or year exists. */
+/**
+ * Imports an existing initiative in its current phase and starts its process there, which creates the first task of that
+ * phase or year.
+ */
 @Component
 class BringIn {
 
@@ -52,7 +55,7 @@ class BringIn {
         this.clock = clock;
     }
 
-    /** @param data the form as it was sent, kept for the dossier */
+    /** @param data the submitted form, stored for the dossier */
     @Transactional(propagation = Propagation.MANDATORY)
     public Initiative execute(Registration registration, UUID director, BringInInitiativeForm form, ObjectNode data) {
         Phase phase = form.phase().phase();

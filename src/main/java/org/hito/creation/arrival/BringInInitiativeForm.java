@@ -17,7 +17,10 @@ import org.hito.organisation.register.CommitmentKind;
 import org.hito.organisation.register.FirmSize;
 import org.jspecify.annotations.Nullable;
 
-/** What bringing in an initiative asks for: what registering one does, what lies behind it, and what it has. */
+/**
+ * The form for importing an existing initiative: its registration data, past milestones, participants, commitments, funding
+ * and plan.
+ */
 public record BringInInitiativeForm(
         Standing phase,
         String name,
@@ -109,7 +112,7 @@ public record BringInInitiativeForm(
             LocalDate end,
             String indicator) {}
 
-    /** Milestones that were decided elsewhere, in order. */
+    /** The milestones that were decided before the import, in order. */
     List<PassedMilestone> passed() {
         return Stream.of(
                         passed(Phase.MOBILISATION, decidedM1, decidedByM1, minutesM1),
@@ -127,7 +130,7 @@ public record BringInInitiativeForm(
                 : new PassedMilestone(phase, day, Objects.requireNonNull(by).strip(), minutes, List.of());
     }
 
-    /** The plan, which is known of milestones ahead only. */
+    /** The planned dates of the future milestones. */
     Map<Phase, LocalDate> planned() {
         Map<Phase, LocalDate> planned = new EnumMap<>(Phase.class);
         add(planned, Phase.MOBILISATION, plannedM1);
@@ -143,7 +146,7 @@ public record BringInInitiativeForm(
         }
     }
 
-    /** A day for each milestone, in order: when it was decided, or is to be. */
+    /** One date per milestone, in order: decided or planned. */
     List<LocalDate> days() {
         return List.of(
                 either(decidedM1, plannedM1),

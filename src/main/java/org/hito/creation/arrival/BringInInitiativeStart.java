@@ -36,7 +36,7 @@ import org.springframework.ui.Model;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A director brings in an initiative that already exists elsewhere, and directs it from then on. */
+/** A director imports an initiative that began before Hito, and directs it from then on. */
 @CommandRoute(
         name = "bring-in-initiative",
         summary = "Bring in an existing initiative in its current phase",
@@ -156,7 +156,10 @@ public class BringInInitiativeStart implements FormCommand<None, Initiative> {
                 .toList();
     }
 
-    /** What lies behind happened in its order; what lies ahead keeps the order of every plan, and may be late already. */
+    /**
+     * Checks that past milestones are in order, and that future ones follow the order of any plan. A planned date may
+     * already be overdue.
+     */
     private List<FieldError> wrongDays(Answers answers) {
         List<FieldError> errors = new ArrayList<>(PassedDays.wrong(answers));
         SortedMap<Phase, LocalDate> planned = new TreeMap<>();

@@ -34,8 +34,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Continues the phase in which an initiative arrived at its real step. The existing study goes into the dossier in place of the forms
- * of the finished steps. Checks, consultations and steps that a chamber has added are never skipped.
+ * Continues an imported initiative's phase at the step that it has really reached. The existing study goes into the dossier
+ * in place of the forms of the finished steps. Checks, consultations and steps that a chamber has added are never skipped.
  */
 @CommandRoute(
         name = "attach-study",

@@ -38,7 +38,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The director corrects the phase and the past milestones of an initiative that was brought in, until the council has confirmed them. The earlier values stay in the audit log. An open vote is withdrawn and opened again with the corrected values. */
+/**
+ * The director corrects the phase and the past milestones of an imported initiative, until the council has confirmed them.
+ * The earlier values stay in the audit log. An open vote is withdrawn and opened again with the corrected values.
+ */
 @CommandRoute(
         name = "correct-arrival",
         summary = "Correct the phase and past milestones of an initiative that was brought in",
@@ -118,7 +121,7 @@ public class CorrectArrival implements FormCommand<ArrivalSubject, Arrival>, Edi
                 data,
                 Map.of(),
                 null,
-                // what lies ahead has its planned day already
+                // future milestones already have their planned dates
                 Stream.of(Phase.values())
                         .filter(it -> !initiative.milestone(it).broughtIn())
                         .collect(Collectors.toMap(CorrectArrival::planned, it -> "=true")),
@@ -131,7 +134,7 @@ public class CorrectArrival implements FormCommand<ArrivalSubject, Arrival>, Edi
                         .orElse(Map.of()));
     }
 
-    /** No correction is possible once the council has confirmed the arrival, or while a session has it on its agenda. */
+    /** No correction is possible once the council has confirmed the import, or while a session has it on its agenda. */
     @Override
     public Permission precondition(ArrivalSubject subject) {
         Initiative initiative = subject.initiative();
@@ -161,7 +164,7 @@ public class CorrectArrival implements FormCommand<ArrivalSubject, Arrival>, Edi
         CorrectArrivalForm form = input.validate(CorrectArrivalForm.class, it -> wrongDays(it, was));
         boolean moves = form.phase().phase() != before.phase();
         turn.change(id, it -> {
-            // Checked again under the lock, because somebody may have asked the council meanwhile.
+            // Checked again under the lock, because the council may have been asked in the meantime.
             precondition(new ArrivalSubject(it, arrival(id))).require();
             if (moves) {
                 place.change(it, form.days(it), form.passed(), form.launchedOn());
@@ -192,7 +195,7 @@ public class CorrectArrival implements FormCommand<ArrivalSubject, Arrival>, Edi
         return standard.notice("creation.arrival.correction." + (asked ? "asked" : "done"));
     }
 
-    /** What lies behind happened in its order, and what is planned anew keeps the order of the plan. */
+    /** Checks that past milestones are in order, and that newly planned dates follow the order of the plan. */
     private List<FieldError> wrongDays(Answers answers, Initiative initiative) {
         List<FieldError> errors = new ArrayList<>(PassedDays.wrong(answers));
         Function<Phase, Optional<LocalDate>> told = phase -> answers.day(planned(phase));

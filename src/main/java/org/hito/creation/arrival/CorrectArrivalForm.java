@@ -10,7 +10,7 @@ import org.hito.initiative.Initiative;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
-/** What lay behind an initiative when it was brought in, told rightly. */
+/** The form that corrects the phase and past milestones of an imported initiative. */
 record CorrectArrivalForm(
         Standing phase,
         @Nullable LocalDate decidedM1,
@@ -28,7 +28,7 @@ record CorrectArrivalForm(
         @Nullable LocalDate plannedM4,
         String grounds) {
 
-    /** Milestones that were decided elsewhere, in order; their minutes are kept apart. */
+    /** The milestones that were decided before the import, in order; their minutes are stored separately. */
     List<PassedMilestone> passed() {
         Map<Phase, PassedMilestone> passed = new LinkedHashMap<>();
         add(passed, Phase.MOBILISATION, decidedM1, decidedByM1);
@@ -47,7 +47,7 @@ record CorrectArrivalForm(
         }
     }
 
-    /** A day for each milestone, in order: told here, or as it was planned. */
+    /** One date per milestone, in order: from this form, or else as planned. */
     List<LocalDate> days(Initiative initiative) {
         return Stream.of(Phase.values())
                 .map(phase -> switch (phase) {

@@ -18,7 +18,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Words the council's questions about imported workbooks, and opens their votes. */
+/** Writes the matters that ask the council about imported workbooks, and opens their votes. */
 @Component
 class ImportQuestions implements ComposedTitles {
 

@@ -19,7 +19,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What to ask about names before an initiative is brought in: one that is here already, and commitments of nobody. */
+/**
+ * Warns about names before an initiative is imported: an initiative that already exists, and commitments by an organisation
+ * that is not listed as a participant.
+ */
 @Component
 public class KnownNames {
 
@@ -54,7 +57,7 @@ public class KnownNames {
                 .toList();
     }
 
-    /** Warns of actors whose tax id belongs to another name, in the register or in an earlier row. */
+    /** Warns of participants whose tax id belongs to another name, in the register or in an earlier row. */
     public List<String> otherNames(ObjectNode data) {
         Map<String, String> holders = new HashMap<>();
         List<String> warnings = new ArrayList<>();

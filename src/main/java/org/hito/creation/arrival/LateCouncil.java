@@ -13,8 +13,9 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Asks a council about initiatives that came here before it did. Only who sits when a question is put votes on it, and seats are
- * given one by one: so a council is asked once it has stayed the same from one hour to the next.
+ * Asks a new council to confirm the initiatives that were imported before it existed. Only those seated when a matter is
+ * submitted vote on it, and seats are filled one by one, so the job waits until the seats are unchanged between two hourly
+ * runs.
  */
 @Component
 public class LateCouncil {

@@ -2,7 +2,7 @@ package org.hito.creation.arrival;
 
 import org.hito.platform.NotFound;
 
-/** The initiative began its life here. */
+/** Thrown when an initiative has no import record because it began in Hito. */
 public class NotBroughtIn extends NotFound {
 
     public NotBroughtIn() {

@@ -11,11 +11,11 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.task.Answers;
 import org.springframework.stereotype.Component;
 
-/** Days on which something was decided before an initiative came here. */
+/** Validates and converts the dates of milestones that were decided before an initiative was imported. */
 @Component
 class PassedDays {
 
-    /** Days that cannot change places, as the forms ask for them. */
+    /** The date fields that must be in this order. */
     private static final List<String> BEHIND =
             List.of("decidedM1", "decidedM2", "decidedM3", "launchedOn", "decidedM4");
 
@@ -27,7 +27,7 @@ class PassedDays {
         this.clock = clock;
     }
 
-    /** What lies behind happened in its order. */
+    /** Returns an error for each date that is out of order. */
     static List<FieldError> wrong(Answers answers) {
         List<FieldError> errors = new ArrayList<>();
         LocalDate before = null;
@@ -40,7 +40,7 @@ class PassedDays {
         return errors;
     }
 
-    /** Midday, so that the day is the same here and in UTC; of today what has passed. */
+    /** Returns noon of that day, so that the date is the same locally and in UTC, but never a time in the future. */
     Instant moment(LocalDate day) {
         Instant noon = calendar.at(day, LocalTime.NOON);
         Instant now = clock.instant();

@@ -9,16 +9,16 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A milestone that was decided before the initiative came here.
+ * A milestone that was decided before the initiative was imported.
  *
- * @param decidedBy who decided it, in words
- * @param minutes what it is written down in, or null
+ * @param decidedBy who decided it, as free text
+ * @param minutes a reference to its minutes, or null
  * @param files ids of documents
  */
 public record PassedMilestone(
         Phase phase, LocalDate day, String decidedBy, @Nullable String minutes, List<String> files) {
 
-    /** As it stands on record of the initiative that came with it. */
+    /** Returns its audit entry for the imported initiative. */
     TrailEntry entry(UUID initiative) {
         return TrailEntry.of(AuditStream.initiative(initiative), "initiative.milestone-brought-in")
                 .with("milestone", phase.milestone())

@@ -4,11 +4,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An imported workbook of an initiative that was brought in.
+ * A workbook loaded for an imported initiative.
  *
- * @param summary a line for each earlier decision that it brought; empty if it brought none
- * @param item the question in which the council was last asked to confirm it, or null
- * @param annulmentItem the undecided question whether to annul it, or null
+ * @param summary a line for each earlier decision in it; empty if there are none
+ * @param item the matter in which the council was last asked to confirm it, or null
+ * @param annulmentItem the undecided matter on annulling it, or null
  */
 public record PastImport(
         UUID batch,

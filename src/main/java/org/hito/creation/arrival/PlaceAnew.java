@@ -25,8 +25,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Lets the life of an initiative go on in another phase, because it stood elsewhere than was told when it came. Its open tasks end;
- * what was answered meanwhile stays in its dossier, and later forms begin with it.
+ * Moves an imported initiative to another phase, because the phase given at the import was wrong. Its open tasks end.
+ * Answers entered in the meantime stay in its dossier and prefill later forms.
  */
 @Component
 class PlaceAnew {
@@ -62,7 +62,7 @@ class PlaceAnew {
         this.imports = imports;
     }
 
-    /** Leave as long as no council has had anything before it that hangs on the phase. */
+    /** Granted only while no matter that depends on the phase has been submitted to a council. */
     Permission permission(Initiative initiative) {
         return Permission.granted()
                 .and(initiative.status().work())
@@ -77,8 +77,8 @@ class PlaceAnew {
     }
 
     /**
-     * @param all days of all milestones, in order
-     * @param passed those that were decided before
+     * @param all the dates of all milestones, in order
+     * @param passed those decided before the import
      */
     void change(
             Initiative initiative, List<LocalDate> all, List<PassedMilestone> passed, @Nullable LocalDate launched) {
@@ -87,7 +87,7 @@ class PlaceAnew {
         initiative.stoodElsewhere(all, moments, launched);
     }
 
-    /** The initiative is changed already. */
+    /** Moves the process; the initiative itself has already been changed. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(UUID id, Arrival before, CorrectArrivalForm form) {
         Standing now = form.phase();

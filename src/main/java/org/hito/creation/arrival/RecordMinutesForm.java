@@ -4,5 +4,5 @@ import java.util.List;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
-/** What a decision taken elsewhere is written down in. */
+/** The form that attaches the minutes of a milestone decided before the import. */
 public record RecordMinutesForm(Phase milestone, String decidedBy, String minutes, @Nullable List<String> files) {}

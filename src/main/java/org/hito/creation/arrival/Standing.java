@@ -3,7 +3,7 @@ package org.hito.creation.arrival;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
-/** Where an initiative stands when it is brought in. */
+/** The stage of an initiative when it is imported: one of the four phases, or operating. */
 public enum Standing {
     MOBILISATION,
     STRATEGY,
@@ -15,7 +15,7 @@ public enum Standing {
         return phase == null ? OPERATING : valueOf(phase.name());
     }
 
-    /** The phase in which people work, or null where it operates. */
+    /** The phase, or null if the initiative is operating. */
     public @Nullable Phase phase() {
         return this == OPERATING ? null : Phase.valueOf(name());
     }

@@ -27,8 +27,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Actors, commitments, money and plan that an initiative comes with: they go where the forms of the phases would have put them, and
- * stand as answers to those forms, so that later ones begin with them.
+ * Stores the participants, commitments, funding and plan of an imported initiative where the forms of the phases would have
+ * put them. They are also saved as answers to those forms, to prefill later ones.
  */
 @Component
 class WhatItHas {
@@ -117,7 +117,7 @@ class WhatItHas {
         }
     }
 
-    /** Registers the actors that have a tax id. The result maps their names in the form to their names in the register. */
+    /** Registers the participants that have a tax id. The result maps their names in the form to their names in the register. */
     private UnaryOperator<String> registerTaxIds(UUID initiative, BringInInitiativeForm form) {
         Map<String, String> names = new HashMap<>();
         for (BringInInitiativeForm.ActorRow actor : told(form.actors())) {
@@ -140,7 +140,7 @@ class WhatItHas {
         return copy;
     }
 
-    /** The first year of an initiative begins with what phase IV has scheduled. */
+    /** Stores the actions as the schedule of phase IV, from which the initiative's first year starts. */
     private void schedule(UUID initiative, JsonNode actions) {
         ArrayNode priorities = json.createArrayNode();
         ArrayNode activities = json.createArrayNode();
@@ -159,7 +159,7 @@ class WhatItHas {
         keep(initiative, "schedule-activities", "activities", activities);
     }
 
-    /** The same of one that is found to operate later; a schedule that it has stays. */
+    /** Does the same for an initiative that is later corrected to operating; an existing schedule is unchanged. */
     void scheduleAsPlanned(UUID initiative) {
         if (entries.newest(initiative, "schedule-activities").isEmpty()) {
             entries.newest(initiative, "plan-actions")
@@ -173,7 +173,7 @@ class WhatItHas {
         entries.bring(initiative, forms.latest(form), answers, currentActor.person(), clock.instant());
     }
 
-    /** What the same initiative would have been registered with. */
+    /** Builds the registration answers that the initiative would have had. */
     private ObjectNode registration(BringInInitiativeForm form, ObjectNode data) {
         ObjectNode registration =
                 FormData.carriedOver(forms.latest(Registrations.FORM).schema(), data);

@@ -1,4 +1,4 @@
-/** Initiatives that lived before they came here: brought in where they stand, and confirmed once by their council. */
+/** The import of initiatives that began before Hito: they start in their current phase, and their council confirms them once. */
 @NamedInterface("arrival")
 @NullMarked
 package org.hito.creation.arrival;

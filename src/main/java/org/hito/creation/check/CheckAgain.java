@@ -13,8 +13,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Looks again at what a check has looked at, after an answer was corrected. What the check found missing has decided on the way of
- * the phase, so it stands.
+ * Runs a phase's checks again after an answer was corrected. It rejects a correction that opens or closes gaps, because the
+ * gaps have already determined the path of the process.
  */
 @Component
 public class CheckAgain {
@@ -32,10 +32,10 @@ public class CheckAgain {
     }
 
     /**
-     * Nothing happens where nothing has been checked yet, nor in phase IV, whose check reads no answers.
+     * Does nothing if the phase has not been checked yet, or in phase IV, whose check reads no answers.
      *
-     * @param round number of the submission to come
-     * @param processDefinition by whose tables the phase was checked
+     * @param round number of the next submission
+     * @param processDefinition the definition whose decision tables checked the phase
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void execute(UUID initiative, Phase phase, int round, String processDefinition) {

@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Looks before milestone IV is submitted whether what phase III designed exists, so that nobody takes paper for a council. */
+/** Checks, before milestone IV is submitted, that the bodies and posts designed in phase III really exist. */
 @Component
 public class CheckFoundations {
 
@@ -21,7 +21,7 @@ public class CheckFoundations {
         this.checks = checks;
     }
 
-    /** Whether nothing is missing. */
+    /** Returns true if nothing is missing. */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean execute(UUID initiative, int round) {
         List<Reason> missing = designed.stream()

@@ -16,7 +16,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.JsonNode;
 
-/** Looks at the environment and at the kinds of actor before milestone I is submitted. */
+/** Checks the environment and the kinds of participant before milestone I is submitted. */
 @Component
 public class CheckMobilisation {
 
@@ -32,7 +32,7 @@ public class CheckMobilisation {
         this.checks = checks;
     }
 
-    /** Whether nothing is missing. */
+    /** Returns true if nothing is missing. */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean execute(UUID initiative, int round, String processDefinitionId) {
         var kinds = ActorKindsPolicy.check(

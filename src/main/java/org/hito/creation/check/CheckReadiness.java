@@ -13,7 +13,7 @@ import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** Looks at readiness and the four factors before milestone III is submitted. */
+/** Checks readiness and the four factors before milestone III is submitted. */
 @Component
 public class CheckReadiness {
 
@@ -29,7 +29,7 @@ public class CheckReadiness {
         this.checks = checks;
     }
 
-    /** Whether nothing is missing. */
+    /** Returns true if nothing is missing. */
     @Transactional(propagation = Propagation.MANDATORY)
     public boolean execute(UUID initiative, int round, String processDefinitionId) {
         var inputs = PhaseReadiness.inputs(register.of(initiative), form -> entered(initiative, form));

@@ -8,7 +8,7 @@ import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import tools.jackson.databind.JsonNode;
 
-/** Four conditions that favour an initiative (Q11), rated by its team and weighed by a decision table. */
+/** Evaluates the four conditions that favour an initiative (Q11). Its team rates them, and a decision table weighs them. */
 public final class EnvironmentViability {
 
     public static final String DECISION = "environment-viability";

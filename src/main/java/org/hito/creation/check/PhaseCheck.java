@@ -5,10 +5,10 @@ import java.util.stream.Stream;
 import org.hito.council.rule.Reason;
 
 /**
- * What a check of the method found. None stops an initiative; what is missing is justified in the dossier.
+ * The result of a phase check. A gap never blocks an initiative, but must be justified in the dossier.
  *
- * @param reasons sentences for all that was looked at
- * @param gaps those of them that tell what is missing
+ * @param reasons a sentence for each point checked
+ * @param gaps those that describe something missing
  * @param source decision table with its version, or the policy's name
  * @param rules rows of the table that applied
  */
@@ -21,7 +21,7 @@ public record PhaseCheck(
                 kind, met, Stream.concat(Stream.of(caveat), reasons.stream()).toList(), gaps, source, rules);
     }
 
-    /** What is looked at. */
+    /** The subject of a check. */
     public enum Kind {
         ACTOR_KINDS,
         ENVIRONMENT,

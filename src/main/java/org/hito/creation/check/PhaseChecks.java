@@ -12,7 +12,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Findings of the checks, the last of each kind per phase and round; all of them are in the trail. */
+/** Stores the latest result of each kind of check per phase and submission. All results are in the audit log. */
 @Component
 public class PhaseChecks {
 
@@ -26,7 +26,7 @@ public class PhaseChecks {
         this.trail = trail;
     }
 
-    /** The same finding again is no news. */
+    /** Stores and logs the result, unless it is unchanged. */
     void keep(UUID initiative, Phase phase, int round, PhaseCheck check, Object inputs) {
         if (of(initiative, phase, round).contains(check)) {
             return;

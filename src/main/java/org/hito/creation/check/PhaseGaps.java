@@ -8,7 +8,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What the checks before the submission to come have found missing, in the reader's language. */
+/** Lists the gaps that the checks found for the next submission, in the user's language. */
 @Component
 public class PhaseGaps {
 

@@ -17,7 +17,10 @@ import org.hito.workflow.engine.Decisions;
 import org.hito.workflow.engine.Decisions.Evaluation;
 import tools.jackson.databind.JsonNode;
 
-/** The four readiness points of Q12 and the four factors of Q2, counted from the dossier and weighed by a decision table. */
+/**
+ * Evaluates the four readiness points of Q12 and the four factors of Q2. They are counted from the dossier and weighed by a
+ * decision table.
+ */
 public final class PhaseReadiness {
 
     public static final String DECISION = "phase-readiness";

@@ -1,4 +1,7 @@
-/** Checks of the method. They stop nothing: each says what is missing and asks why one goes on. */
+/**
+ * The checks that the method prescribes before a milestone. They block nothing: each lists what is missing, and the team
+ * must justify continuing.
+ */
 @NullMarked
 package org.hito.creation.check;
 

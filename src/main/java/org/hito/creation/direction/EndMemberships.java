@@ -15,7 +15,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Ends the team memberships that rested on a role or an account that a person has lost. */
+/** Ends the team memberships that depended on a role or an account that a person has lost. */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
 class EndMemberships {

@@ -12,7 +12,7 @@ import org.hito.platform.Permission;
 import org.springframework.core.annotation.Order;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Ends the time of a director's stand-in, on request or because its last day is over. */
+/** Ends the term of an acting director, on request or because its last day has passed. */
 @Order(2)
 @CommandRoute(
         name = "end-stand-in",
@@ -61,7 +61,7 @@ public class EndStandIn implements InputCommand<DirectedInitiative, SentGrounds,
         return naming.redirect(changed, standard).notice("creation.direction.ended", "good");
     }
 
-    /** Ends those whose last day is over, each by itself. */
+    /** Ends all expired terms, each in its own transaction. */
     public void over() {
         direction
                 .over()

@@ -14,9 +14,9 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * Passes an initiative on with all that waits for its director. Tasks of a role follow by themselves, also those that open
- * later; what one has taken in hand or owes by name is handed over here. Rounds are locked before conditions, and the
- * initiative last.
+ * Hands an initiative over to a new or acting director, with all pending work. Tasks assigned to the role follow
+ * automatically, including later ones; tasks and conditions that the old director claimed or owns are reassigned here. Lock
+ * order: rounds, conditions, then the initiative.
  */
 @Component
 @Transactional(propagation = Propagation.MANDATORY)
@@ -34,7 +34,7 @@ class HandOver {
         this.direction = direction;
     }
 
-    /** @param until last day of somebody who stands in, or null for a successor */
+    /** @param until the last day of an acting director, or null for a successor */
     void to(Initiative initiative, UUID person, @Nullable LocalDate until, String grounds) {
         recuse.execute(initiative.id(), person);
         handedOn(initiative, person);
@@ -45,7 +45,7 @@ class HandOver {
         }
     }
 
-    /** @param grounds why before the day, or null where it has come */
+    /** @param grounds the reason for ending early, or null if the term has expired */
     void back(Initiative initiative, @Nullable String grounds) {
         handedOn(initiative, initiative.director());
         direction.back(initiative.id(), grounds);

@@ -30,7 +30,7 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.core.annotation.Order;
 import org.springframework.ui.Model;
 
-/** Names who directs an initiative from now on: a successor, or a stand-in until a given day. */
+/** Names who directs an initiative from now on: a successor, or an acting director until a given day. */
 @Order(1)
 @CommandRoute(
         name = "name-director",

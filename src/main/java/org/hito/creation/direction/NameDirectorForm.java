@@ -5,9 +5,9 @@ import org.hito.initiative.DirectionKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What naming somebody to direct asks for.
+ * The form that names a successor or an acting director.
  *
  * @param person username
- * @param until last day of whoever stands in; null for a successor
+ * @param until the last day of an acting director; null for a successor
  */
 public record NameDirectorForm(DirectionKind kind, String person, @Nullable LocalDate until, String grounds) {}

@@ -21,7 +21,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 
-/** Who says who directs an initiative: its director, the chair of the council that decides for it, and administrators. */
+/**
+ * Decides who may change an initiative's director or team, and loads the subject of those commands. A director is named by
+ * the current director, the chair of the deciding council or an administrator.
+ */
 @Component
 public class Naming implements SubjectLoader<DirectedInitiative> {
 
@@ -71,7 +74,7 @@ public class Naming implements SubjectLoader<DirectedInitiative> {
         return open(initiative).unless(!names(initiative), () -> new NotAllowed("problem.not-naming-directors"));
     }
 
-    /** Leave to end the time of whoever stands in before its day; that person may as well. */
+    /** Permission to end an acting director's term early; the acting director has it too. */
     Permission permissionToEnd(Initiative initiative) {
         UUID standIn = initiative.standIn();
         return open(initiative)
@@ -88,7 +91,7 @@ public class Naming implements SubjectLoader<DirectedInitiative> {
                         () -> new StateMoved("problem.initiative-is.CLOSED"));
     }
 
-    /** Whether the person is the director and has not left the team. A stand-in is not. */
+    /** Whether the person is the director and has not left the team. An acting director is not. */
     boolean directs(Initiative initiative, UUID person) {
         return person.equals(initiative.director())
                 && team.of(initiative.id()).stream()
@@ -96,7 +99,7 @@ public class Naming implements SubjectLoader<DirectedInitiative> {
                                 && it.role().accountRole().equals(Optional.of(Role.DIRECTOR)));
     }
 
-    /** The director, a stand-in and administrators change the team. */
+    /** The director, an acting director and administrators may change the team. */
     Permission permissionToChangeTeam(Initiative initiative) {
         return Permission.granted()
                 .unless(
@@ -104,7 +107,7 @@ public class Naming implements SubjectLoader<DirectedInitiative> {
                         () -> new NotAllowed("problem.not-changing-team"));
     }
 
-    /** Whether the current user is the director or a stand-in. */
+    /** Whether the current user is the director or the acting director. */
     boolean leads(Initiative initiative) {
         UUID person = people.current().id();
         return directs(initiative, person) || person.equals(initiative.standIn());

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * What the seats of a person mean for directing an initiative: nobody directs what they preside over or advise, and a member of
- * the council that decides for it votes no more on it.
+ * Checks whether a person's seats conflict with directing an initiative. The chair of its council and its advisers may not
+ * direct it; any other council member may, but then no longer votes on it.
  */
 @Component
 public class SeatsInTheWay {
@@ -38,7 +38,7 @@ public class SeatsInTheWay {
                         () -> new StateMoved("problem.adviser-directs"));
     }
 
-    /** Those who cannot direct it while they have their seats. */
+    /** The people who cannot direct the initiative while they hold their seats. */
     Set<UUID> holders(Initiative initiative) {
         return Stream.concat(
                         seats(initiative.body()).filter(it -> it.position() == Position.CHAIR),
@@ -47,7 +47,7 @@ public class SeatsInTheWay {
                 .collect(Collectors.toSet());
     }
 
-    /** Whether the person has a vote on the initiative that rests while directing it. */
+    /** Whether the person has a vote on the initiative, which is suspended while they direct it. */
     public boolean votes(Initiative initiative, UUID person) {
         return seat(initiative.body(), person).isPresent();
     }

@@ -3,7 +3,7 @@ package org.hito.creation.direction;
 import org.hito.platform.scheduling.OnTheHour;
 import org.springframework.stereotype.Component;
 
-/** Looks at every full hour, and so at midnight, whether the last day of somebody who stands in is over. */
+/** Ends the expired terms of acting directors. Runs every full hour, and so at midnight. */
 @Component
 class StandInClock {
 

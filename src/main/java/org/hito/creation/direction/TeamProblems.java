@@ -11,7 +11,7 @@ import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
-/** Lists the teams that an administrator must put right. */
+/** Lists the teams that an administrator must fix. */
 @Component
 class TeamProblems implements AwaitedActs {
 

@@ -1,4 +1,4 @@
-/** Who directs an initiative: a successor, or somebody who stands in until a day. */
+/** Changes to an initiative's team and director: naming a successor, or an acting director until a given day. */
 @NullMarked
 package org.hito.creation.direction;
 

@@ -5,7 +5,7 @@ import org.hito.initiative.Phase;
 import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 
-/** What was worked out in a phase can be corrected until its milestone lies before the council, and again once it came back. */
+/** Allows corrections to a phase's answers until its milestone is submitted to the council, and again after it is returned. */
 final class BeforeSubmission {
 
     private BeforeSubmission() {}

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * The map of a cluster as a picture: what goes in on the left, what comes out on the right, what supports both below, and
- * the connections between them. All lengths are in units of the drawing.
+ * The layout of the cluster map diagram: inputs on the left, outputs on the right, support below, and the connections
+ * between them. All lengths are in drawing units.
  */
 public record ClusterMap(int width, int height, List<Heading> headings, List<Box> boxes, List<Line> lines) {
 
@@ -24,10 +24,10 @@ public record ClusterMap(int width, int height, List<Heading> headings, List<Box
     private static final int HEADING = 44;
     private static final int LONGEST_NAME = 30;
 
-    /** Where support stands in its row: the middle first, so that connections upward stay free. */
+    /** The x positions of support boxes: the middle first, so that upward connections stay clear. */
     private static final int[] SUPPORT_X = {(WIDTH - BOX_WIDTH) / 2, MARGIN, WIDTH - MARGIN - BOX_WIDTH};
 
-    /** What a component is to the cluster. */
+    /** A component's role in the cluster. */
     public enum Role {
         INPUT,
         OUTPUT,
@@ -37,9 +37,9 @@ public record ClusterMap(int width, int height, List<Heading> headings, List<Box
     public record Heading(Role role, int x, int y) {}
 
     /**
-     * @param number its place in the list of components, from 1
-     * @param planned how it should be, not how it is
-     * @param low present in a low degree
+     * @param number its position in the list of components, from 1
+     * @param planned it should exist but does not yet
+     * @param low present to a low degree
      */
     public record Box(
             int number,
@@ -53,7 +53,7 @@ public record ClusterMap(int width, int height, List<Heading> headings, List<Box
             boolean planned,
             boolean low) {
 
-        /** Where connections begin and end: the side that faces the middle, or the top of what stands below, between both. */
+        /** Where connections attach: the side facing the middle or, for support, the top edge between both columns. */
         int doorX() {
             return switch (role) {
                 case INPUT -> x + width;
@@ -68,9 +68,9 @@ public record ClusterMap(int width, int height, List<Heading> headings, List<Box
     }
 
     /**
-     * @param number its place in the list of connections, from 1
+     * @param number its position in the list of connections, from 1
      * @param from number of the box where it begins
-     * @param strength {@code NONE} for one that there should be
+     * @param strength {@code NONE} for a connection that should exist but does not
      */
     @Schema(name = "ClusterMapLine")
     public record Line(

@@ -110,7 +110,7 @@ class CorrectRegistration {
 
     @Transactional(propagation = Propagation.MANDATORY)
     void execute(UUID id, ObjectNode sent) {
-        // Whoever submits the milestone waits until this is through.
+        // The lock makes a concurrent submission of the milestone wait.
         Initiative initiative = initiatives.change(id, it -> it);
         permission(initiative).require();
         Registrations.Kept before = kept(id);

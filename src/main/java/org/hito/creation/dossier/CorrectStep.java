@@ -28,7 +28,10 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A finished step is corrected until its milestone is submitted, by whoever could do its task; what followed from it follows. */
+/**
+ * Corrects the answers of a finished step, and updates what depends on them. Anyone who could do the step's task may do so
+ * until the milestone is submitted.
+ */
 @Component
 class CorrectStep {
 
@@ -57,7 +60,7 @@ class CorrectStep {
         this.told = told;
     }
 
-    /** Leave for each step of a phase, by its form. */
+    /** Returns the permission to correct each step of a phase, by its form. */
     Map<String, Permission> leaves(Initiative initiative, Phase phase) {
         List<FormEntry> steps = dossiers.of(initiative.id(), phase).stream()
                 .map(Dossiers.Step::entry)
@@ -85,7 +88,7 @@ class CorrectStep {
         return step.perMember() || !step.businessKey().equals(String.valueOf(step.initiative()));
     }
 
-    /** Advisers are asked before the first submission only. */
+    /** Advisers are consulted only before the first submission. */
     private boolean advised(Initiative initiative, Phase phase) {
         return initiative.milestone(phase).status() == MilestoneStatus.PENDING
                 && !consultations.of(initiative.id(), phase).isEmpty();
@@ -112,7 +115,7 @@ class CorrectStep {
 
     @Transactional(propagation = Propagation.MANDATORY)
     void execute(UUID id, String form, ObjectNode sent) {
-        // Whoever submits the milestone or corrects too waits until this is through.
+        // The lock makes a concurrent submission or correction wait.
         Initiative initiative = initiatives.change(id, it -> it);
         Dossiers.Found found = found(initiative, form);
         if (FormVersion.sent().isPresent()) {

@@ -19,7 +19,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The parts of a dossier that can still be corrected, named by their forms: the registration and every finished step. */
+/** The entry point for correcting a dossier: the registration or any finished step, identified by its form. */
 @Component
 public class Corrections {
 
@@ -35,7 +35,10 @@ public class Corrections {
         this.messages = messages;
     }
 
-    /** The live dossier with what the acting person may correct, and why not where only the step itself stands in the way. */
+    /**
+     * Marks the sections of the live dossier that the current user may correct. A section that is locked only because of the
+     * step itself gets an explanation.
+     */
     DossierView offered(Initiative initiative, DossierView dossier) {
         if (!BeforeSubmission.permission(initiative, dossier.phase()).isGranted()) {
             return dossier;
@@ -61,20 +64,20 @@ public class Corrections {
         return messages.getMessage(refusal.messageKey(), refusal.args(), locale);
     }
 
-    /** The form with the answers that stand, for whoever may correct them now. */
+    /** Returns the form with its current answers, if the user may correct them now. */
     @Transactional(readOnly = true)
     public TaskForms.Handed handed(UUID id, String form) {
         Initiative initiative = access.atWork(id);
         return form.equals(Registrations.FORM) ? registration.handed(initiative) : steps.handed(initiative, form);
     }
 
-    /** What these answers would change for good, in sentences. */
+    /** Returns warnings about what these answers would change permanently. */
     @Transactional(readOnly = true)
     public List<String> toldBeforehand(UUID id, String form, ObjectNode sent) {
         return form.equals(Registrations.FORM) ? List.of() : steps.toldBeforehand(access.atWork(id), form, sent);
     }
 
-    /** Keeps what was mended, with its reason. */
+    /** Stores the correction with its reason. */
     @Transactional
     public void execute(UUID id, String form, ObjectNode sent) {
         access.atWork(id);

@@ -18,7 +18,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A phase's dossier as one piece of JSON: entries, checks, remarks and the hashes of the evidence. */
+/** Builds a phase's dossier as one JSON document: answers, checks, remarks and the hashes of the evidence. */
 @Component
 public class DossierContent {
 

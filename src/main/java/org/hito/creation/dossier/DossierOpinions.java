@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What the advisory council said, as it goes into a dossier: every answer, and who gave none. */
+/** Converts the advisory council's opinions to and from a dossier's JSON: every answer, and who gave none. */
 @Component
 class DossierOpinions {
 

@@ -14,17 +14,17 @@ import org.hito.platform.web.Moments;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** A dossier on paper as the council got it, with its fingerprint; charts and map are the tables that they are drawn from. */
+/** Prints a submitted dossier as a PDF with its fingerprint. Charts and the map are printed as their data tables. */
 @Component
 public class DossierPaper {
 
-    /** A table with more columns is set row by row: on paper its words would not fit side by side. */
+    /** A table with more columns is printed row by row, because its text would not fit side by side. */
     private static final int WIDEST = 5;
 
     /** A step with the line below its title, and its answers. */
     public record Chapter(String title, String by, List<FormValue> values) {}
 
-    /** What the advisory council said, with the day on which it was asked no longer. */
+    /** A consultation of the advisory council, with its closing date. */
     public record Heard(DossierView.Consultation said, String day) {}
 
     private final ReadDossier read;

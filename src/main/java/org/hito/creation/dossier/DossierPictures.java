@@ -16,13 +16,13 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** Pictures of those steps that are better seen than read: the environment, the map, the money. */
+/** Builds the charts of a dossier: the environment radar, the cluster map and the funding bars. */
 @Component
 class DossierPictures {
 
     private static final List<String> RATINGS = List.of("NONE", "LOW", "MEDIUM", "HIGH");
 
-    /** The picture of a step, or null for steps that have none. */
+    /** Returns the chart of a step, or null if it has none. */
     @Nullable
     Picture of(FormSchema schema, JsonNode data) {
         return switch (schema.id()) {

@@ -81,7 +81,7 @@ class DossierRecords implements RecordDeclaration {
                         AuditStream.initiative(it.initiative), Set.of("answer", DOSSIER), differs -> of(it, differs)));
     }
 
-    /** Steps are looked up once something differs. */
+    /** Steps are looked up only if there is a difference. */
     private boolean of(Voted it, Difference differs) {
         if (differs.kind().equals(DOSSIER)) {
             return it.phase.milestone().equals(differs.ids().get("milestone"));

@@ -11,7 +11,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Whether a submitted dossier and its files still are what the trail sealed. */
+/** Checks that a submitted dossier and its files still match the hashes in the audit log. */
 @Component
 public class DossierSeal {
 
@@ -29,7 +29,7 @@ public class DossierSeal {
         return intact(dossier, changed(dossier.initiative(), json.readTree(dossier.content())));
     }
 
-    /** @param changed its files that are no longer what they were */
+    /** @param changed its files that have been altered */
     boolean intact(FrozenDossier dossier, Set<String> changed) {
         String sha256 = Sha256.hex(dossier.content());
         return changed.isEmpty()

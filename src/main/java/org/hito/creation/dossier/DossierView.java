@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /**
- * A phase's dossier as a document to be read, live or as submitted.
+ * A phase's dossier for display, either live or as submitted.
  *
  * @param round number of the submission that it is, or is for
  * @param submitted null for work in progress
- * @param checks sentences of what was checked, in the reader's language
+ * @param checks the results of the checks, in the user's language
  */
 public record DossierView(
         Phase phase,
@@ -50,8 +50,8 @@ public record DossierView(
      * @param values answers with the labels of the form that was filled in
      * @param data the same as it was sent
      * @param earlier how many versions came before
-     * @param may what the reader may do: {@code correct}
-     * @param fixed why it cannot be corrected though others still can, or null
+     * @param may the actions that the user may take: {@code correct}
+     * @param fixed why it cannot be corrected although other steps can, or null
      */
     public record Section(
             String form,
@@ -79,14 +79,14 @@ public record DossierView(
     public record Check(PhaseCheck.Kind kind, boolean met, boolean notAssessed, List<String> reasons, String source) {}
 
     /**
-     * What the advisory council said.
+     * A consultation of the advisory council.
      *
      * @param missing names of those who gave no opinion
      */
     public record Consultation(
             String request, String title, Instant closedAt, String endedBy, List<Voice> given, List<String> missing) {}
 
-    /** A personal opinion with its grounds. */
+    /** One adviser's opinion with its reasons. */
     public record Voice(String name, String institution, String opinion, String grounds) {}
 
     /** A step that was waived when the initiative was migrated to a new model. */
@@ -94,11 +94,11 @@ public record DossierView(
 
     public record Remark(int number, String institution, String remark, @Nullable String answer) {}
 
-    /** One point of a chart: what it is called, its size, and the same in words. */
+    /** One point of a chart: its label, its value, and the value as text. */
     public record Point(String label, String value, String text) {}
 
     /**
-     * What is drawn beside the words of a step; one of the three.
+     * The chart shown beside a step's answers; one of the three is set.
      *
      * @param radar ratings of 0 to 3
      * @param bars amounts

@@ -9,12 +9,12 @@ import org.hito.workflow.task.FormEntries;
 import org.hito.workflow.task.FormEntry;
 import org.springframework.stereotype.Component;
 
-/** What has been entered in each phase: of every form the newest version counts, the earlier ones are kept. */
+/** Reads the form answers entered in each phase. The newest version of each form counts; earlier ones remain stored. */
 @Component
 public class Dossiers {
 
     /**
-     * A step as it stands.
+     * A step with its versions.
      *
      * @param entry the newest version
      * @param earlier the versions before, oldest first

@@ -11,7 +11,7 @@ import org.hito.platform.SearchWords;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 
-/** Organisations that a dossier names and the rules do not admit, or not yet, with what speaks against each or would complete it. */
+/** Finds the organisations named in a dossier that the admission rules reject or find incomplete, with the reasons. */
 @Component
 public class FirmsOutside {
 

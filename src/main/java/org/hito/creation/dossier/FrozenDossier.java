@@ -5,9 +5,9 @@ import java.util.UUID;
 import org.hito.initiative.Phase;
 
 /**
- * A dossier as the council got it.
+ * A dossier as it was submitted to the council.
  *
- * @param item what the council was asked with it
+ * @param item the matter with which it was submitted
  * @param content canonical JSON
  * @param sha256 hex, of the content
  */

@@ -15,7 +15,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Submitted dossiers; the table refuses any change. */
+/** Stores submitted dossiers; the table rejects any change. */
 @Component
 public class FrozenDossiers implements FrozenFiles {
 
@@ -70,7 +70,7 @@ public class FrozenDossiers implements FrozenFiles {
                 .set();
     }
 
-    /** Whether a document stands in something that was submitted. */
+    /** Whether a submitted dossier refers to the document. */
     boolean names(UUID initiative, UUID document) {
         return jdbc.sql(
                         "SELECT EXISTS (SELECT 1 FROM creation_dossier WHERE initiative = ? AND content LIKE '%' || ? || '%')")
@@ -98,7 +98,7 @@ public class FrozenDossiers implements FrozenFiles {
                 .optional();
     }
 
-    /** That they were submitted, oldest first; each is read by its id. */
+    /** Lists the submissions without their content, oldest first. */
     public List<Submission> submissions(Collection<UUID> initiatives) {
         return jdbc.sql(
                         "SELECT id, initiative, phase, round, item FROM creation_dossier WHERE initiative = ANY (?) ORDER BY initiative, at, id")
@@ -114,9 +114,9 @@ public class FrozenDossiers implements FrozenFiles {
                 .single();
     }
 
-    /** Forms by which their steps were filled in, as entries of the trail name them: {@code record-commitments:3}. */
+    /** Returns the form versions used in these dossiers, as audit entries name them: {@code record-commitments:3}. */
     public List<String> forms(Collection<UUID> ids) {
-        // the canonical text has both beside each other
+        // in the canonical JSON, form and version are adjacent
         return jdbc.sql(
                         """
                         SELECT DISTINCT step[1] || ':' || step[2] FROM creation_dossier,
@@ -127,7 +127,7 @@ public class FrozenDossiers implements FrozenFiles {
                 .list();
     }
 
-    /** The dossier with which an item was put before its body. */
+    /** Returns the dossier that was submitted with a matter. */
     public Optional<FrozenDossier> ofItem(UUID item) {
         return jdbc.sql("SELECT * FROM creation_dossier WHERE item = ?")
                 .param(item)

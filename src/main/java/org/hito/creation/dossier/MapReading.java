@@ -9,11 +9,11 @@ import org.hito.form.FormValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster map as somebody looks around in it: as it is or as it should be (Q12), all of it or what one component is joined to.
- * Everything keeps its place from one view to the other, so that the difference is what catches the eye.
+ * The interactive view of a cluster map: as it is or as it should be (Q12), in full or focused on one component's
+ * connections. Positions are the same in all views, so that differences stand out.
  *
- * @param chosen the component that is looked at, or null
- * @param section the step of the dossier that it comes from
+ * @param chosen the selected component, or null
+ * @param section the dossier step that it comes from
  */
 public record MapReading(ClusterMap map, View view, @Nullable Box chosen, DossierView.Section section) {
 
@@ -23,7 +23,7 @@ public record MapReading(ClusterMap map, View view, @Nullable Box chosen, Dossie
     private static final String COMPONENTS = "components";
     private static final String LINKS = "links";
 
-    /** Which state of the cluster is looked at. */
+    /** Which state of the cluster is shown. */
     public enum View {
         AS_IS,
         SHOULD_BE
@@ -46,7 +46,7 @@ public record MapReading(ClusterMap map, View view, @Nullable Box chosen, Dossie
                 .orElse(null);
     }
 
-    /** Whether this is not there today: a ghost in the one view, a gap to close in the other. */
+    /** Whether the component does not exist yet. It is drawn faintly in the "as is" view and as a gap in the other. */
     public boolean missing(Box box) {
         return box.planned();
     }
@@ -65,15 +65,15 @@ public record MapReading(ClusterMap map, View view, @Nullable Box chosen, Dossie
         return chosen != null && !line.joins(chosen);
     }
 
-    /** What is known of the chosen component, in the words of its form. */
+    /** The selected component's answers, with the labels of its form. */
     public List<FormValue> about() {
         return chosen == null ? List.of() : row(COMPONENTS, chosen.number());
     }
 
     /**
-     * Where a connection of the chosen component leads.
+     * A connection of the selected component.
      *
-     * @param about what is known of it, in the words of its form
+     * @param about its answers, with the labels of its form
      */
     public record Joint(Line line, Box other, boolean out, List<FormValue> about) {}
 
@@ -86,7 +86,7 @@ public record MapReading(ClusterMap map, View view, @Nullable Box chosen, Dossie
                         .toList();
     }
 
-    /** Components and connections as tables, and what was read out of them. */
+    /** The components and connections as tables, and the conclusions drawn from them. */
     public List<FormValue> values() {
         return section.values();
     }

@@ -9,7 +9,7 @@ import org.hito.form.FormSchema;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** The organisations that the answers of a form name, in the fields that the form keeps for them. */
+/** Finds or renames the organisations in a form's answers, in the fields marked as holding an organisation. */
 public final class NamedOrganisations {
 
     private static final String KIND = "holds";
@@ -22,14 +22,14 @@ public final class NamedOrganisations {
         this.called = called;
     }
 
-    /** Their names by the place of each. */
+    /** Returns their names by field path. */
     public static Map<String, String> in(FormSchema schema, ObjectNode data) {
         NamedOrganisations names = new NamedOrganisations(it -> it);
         names.look(schema.fields(), data, "");
         return names.found;
     }
 
-    /** The same answers with other names. */
+    /** Returns a copy of the answers with the names replaced. */
     static ObjectNode called(FormSchema schema, ObjectNode data, UnaryOperator<String> called) {
         ObjectNode copy = data.deepCopy();
         new NamedOrganisations(called).look(schema.fields(), copy, "");

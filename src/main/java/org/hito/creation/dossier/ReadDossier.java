@@ -33,7 +33,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Turns a dossier, live or frozen, into a document with the words of its forms. */
+/** Builds the {@link DossierView} of a live or frozen dossier, with the labels of its forms. */
 @Component
 public class ReadDossier {
 
@@ -104,9 +104,9 @@ public class ReadDossier {
             Set<String> changed) {
         List<Section> sections = new ArrayList<>();
         JsonNode registration = dossier.path("registration");
-        // what was submitted is read as it was
+        // a submitted dossier shows the names that it was submitted with
         Map<String, String> renamed = submitted == null ? formerNames.now(initiative) : Map.of();
-        // people are written down by username and read by name
+        // people are stored by username and shown by name
         Map<String, List<FormOption>> team = options.all();
         if (registration.isObject()) {
             sections.add(
@@ -163,7 +163,7 @@ public class ReadDossier {
                 null);
     }
 
-    /** An organisation by the name that it has today, and as it was typed. */
+    /** Shows each renamed organisation with its current name and the name that was typed. */
     private ObjectNode called(FormSchema schema, ObjectNode data, Map<String, String> renamed) {
         return renamed.isEmpty()
                 ? data

@@ -4,9 +4,9 @@ import java.util.UUID;
 import org.hito.initiative.Phase;
 
 /**
- * That a dossier was submitted, without what stands in it: of those there may be many.
+ * A reference to a submitted dossier without its content, for long lists.
  *
  * @param id of the dossier
- * @param item what the council was asked with it
+ * @param item the matter with which it was submitted
  */
 public record Submission(UUID id, UUID initiative, Phase phase, int round, UUID item) {}

@@ -10,7 +10,10 @@ import org.hito.initiative.document.DocumentReadRule;
 import org.hito.platform.NotFound;
 import org.springframework.stereotype.Component;
 
-/** Councils read the evidence of what was submitted to them, that of their conditions included; drafts of the team do not exist for them. */
+/**
+ * Limits councils to the evidence files that were submitted to them, including those for their conditions. The team's drafts
+ * are hidden from them.
+ */
 @Component
 class SubmittedEvidence implements DocumentReadRule, SubmittedFiles {
 

@@ -3,9 +3,9 @@ package org.hito.creation.dossier;
 import java.util.List;
 import org.hito.workflow.correction.AnswersCorrected;
 
-/** What a correction changes beyond the answers and nobody can take back: whoever corrects reads it before it is done. */
+/** Supplies warnings about the irreversible side effects of a correction, which the user reads before confirming it. */
 public interface ToldBeforehand {
 
-    /** In sentences; nothing is changed by asking. */
+    /** Returns the warnings as sentences, without changing anything. */
     List<String> of(AnswersCorrected correction);
 }

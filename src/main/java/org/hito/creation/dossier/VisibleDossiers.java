@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Dossiers as far as the acting person sees them: the team all of it as it is worked on, the deciding body what was
- * submitted, and not while recused.
+ * Loads the dossiers that the current user may see. The team sees work in progress; the deciding body sees only what was
+ * submitted, and nothing while recused.
  */
 @Component
 public class VisibleDossiers {
@@ -40,7 +40,7 @@ public class VisibleDossiers {
         this.corrections = corrections;
     }
 
-    /** The initiative, for somebody who may read its dossiers. */
+    /** Returns the initiative if the user may read its dossiers. */
     public Initiative initiative(UUID id) {
         Initiative initiative = access.visible(id);
         if (access.sight(initiative) == Sight.BODY) {
@@ -82,9 +82,9 @@ public class VisibleDossiers {
     }
 
     /**
-     * The newest map of the cluster that the acting person may read.
+     * Returns the newest cluster map that the current user may read.
      *
-     * @param component number of the one that is looked at, or null
+     * @param component number of the selected component, or null
      */
     public Optional<MapReading> map(Initiative initiative, MapReading.View view, @Nullable Integer component) {
         return readable(initiative).contains(Phase.STRATEGY)
@@ -92,7 +92,7 @@ public class VisibleDossiers {
                 : Optional.empty();
     }
 
-    /** Phases with a dossier for the acting person, in their order. */
+    /** Returns the phases whose dossier the current user may read, in order. */
     public List<Phase> readable(Initiative initiative) {
         if (seesWork(initiative)) {
             return List.of(Phase.values());

@@ -1,4 +1,7 @@
-/** What has been worked out in the phases, as it is read, drawn and frozen at each submission. */
+/**
+ * Dossiers: the answers entered in each phase, with their display, charts and corrections. They are frozen at each
+ * submission.
+ */
 @NamedInterface("dossier")
 @NullMarked
 package org.hito.creation.dossier;

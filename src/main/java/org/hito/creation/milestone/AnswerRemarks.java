@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The director answers what the council remarked and says which steps are done again; what was entered stays. */
+/** The director answers the council's remarks and chooses the steps to redo. Existing answers remain. */
 @Component
 public class AnswerRemarks {
 

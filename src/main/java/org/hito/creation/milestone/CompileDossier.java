@@ -32,7 +32,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Submits a milestone: the dossier is frozen with its hash, and the deciding body is asked. */
+/** Submits a milestone: freezes the dossier with its hash and puts it to the deciding body. */
 @Component
 public class CompileDossier {
 
@@ -67,7 +67,7 @@ public class CompileDossier {
         this.clock = clock;
     }
 
-    /** The item that the council now has before it. */
+    /** Returns the id of the new matter. */
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID execute(UUID id, Phase phase) {
         Initiative initiative = initiatives.change(id, it -> {
@@ -78,9 +78,9 @@ public class CompileDossier {
     }
 
     /**
-     * The item that the council now has before it because a condition of its approval lapsed.
+     * Resubmits a milestone because a condition of its approval lapsed, and returns the id of the new matter.
      *
-     * @param approved the item whose approval stands until then
+     * @param approved the matter whose approval remains valid until the new decision
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID again(Reopening reopening, UUID approved) {

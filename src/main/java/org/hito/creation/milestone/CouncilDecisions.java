@@ -32,8 +32,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * What the council decides about a submitted dossier moves its initiative, in the transaction of the decision. Items that
- * brought no dossier are none of ours.
+ * Applies the council's decision on a submitted dossier to its initiative, in the transaction of the decision. Ignores
+ * matters without a dossier.
  */
 @Component
 public class CouncilDecisions {
@@ -108,7 +108,7 @@ public class CouncilDecisions {
         }
     }
 
-    /** No phase ends by the vote on a reopened milestone; a rejection ends all that runs. */
+    /** The vote on a reopened milestone ends no phase, but a rejection ends all running work. */
     private void decidedAgain(Initiative initiative, MilestoneStatus outcome, Reopening reopening, RoundClosed event) {
         if (outcome == MilestoneStatus.RETURNED) {
             return;

@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A first wording of what is told to the council, to be made the director's own. */
+/** Generates a first draft of the summary for the council, which the director edits before submitting a milestone. */
 @Component
 public class FirstSummary {
 
@@ -34,7 +34,7 @@ public class FirstSummary {
         this.json = json;
     }
 
-    /** Nothing where the director has submitted the phase before: that wording stays. */
+    /** Returns no data if the director has submitted the phase before, so that their text remains. */
     public ObjectNode of(UUID id, Phase phase) {
         ObjectNode data = json.createObjectNode();
         if (dossiers.newest(id, phase, FORM).isPresent()) {

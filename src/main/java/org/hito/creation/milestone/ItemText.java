@@ -16,7 +16,10 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
-/** What the members of a council read first: about ten lines, frozen with the round in the submitter's language. */
+/**
+ * Writes the title and the summary, about ten lines, that council members read first about a milestone. They are frozen with
+ * the round, in the submitter's language.
+ */
 @Component
 class ItemText implements ComposedTitles {
 
@@ -86,7 +89,7 @@ class ItemText implements ComposedTitles {
         return messages.getMessage("creation.item.paper", new Object[] {name, round}, language);
     }
 
-    /** Why the council has an approved milestone before it again, and what the director answers since. */
+    /** Explains why an approved milestone is before the council again, with the director's answer if there is one. */
     String reopened(Reopening reopening) {
         String why =
                 text("creation.item.reopened", reopening.text(), reopening.due().toString());

@@ -26,7 +26,10 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Declares milestones, including those reached before the initiative was brought in, and compares the dossiers submitted for them. */
+/**
+ * Declares milestones, including those reached before the initiative was imported, and compares their submitted dossiers
+ * with the audit log.
+ */
 @Component
 class MilestoneRecords implements RecordDeclaration {
 
@@ -43,11 +46,11 @@ class MilestoneRecords implements RecordDeclaration {
     private static final String REMARKS = "remarks";
     private static final String PLANNED_HERE = " WHERE initiative NOT IN (SELECT initiative FROM creation_arrival)";
 
-    /** What follows from an entry that names no outcome. */
+    /** The status implied by an audit event that has no outcome. */
     private static final Map<String, String> STANDS =
             Map.of(SUBMITTED, "SUBMITTED", BROUGHT_IN, "BROUGHT_IN", OPEN_AFTER_ALL, NOTHING, RECALLED, NOTHING);
 
-    /** Whether the vote on a milestone rests after an entry. */
+    /** Whether the vote on a milestone is on hold after each audit event. */
     private static final Map<String, Boolean> RESTS = Map.of(
             "council.round-opened",
             false,
@@ -128,7 +131,7 @@ class MilestoneRecords implements RecordDeclaration {
                                         """
                                         SELECT initiative, phase, decided AS "decidedAt" FROM initiative_milestone WHERE NOT brought_in
                                         """),
-                                // whoever submits one again waits for another decision
+                                // a resubmitted milestone has no decision time until it is decided again
                                 (event, at) -> at != null ? at : event.equals(SUBMITTED) ? NOTHING : UNTOLD)
                         .since("decidedAt")
                         .alwaysEntered(),
@@ -145,7 +148,7 @@ class MilestoneRecords implements RecordDeclaration {
                                         """))
                         .since("round")
                         .alwaysEntered(),
-                // one whose vote rests does so as well
+                // a milestone is on hold while its vote is
                 new Comparison(
                                 MILESTONE,
                                 RESTS.keySet(),
@@ -193,7 +196,7 @@ class MilestoneRecords implements RecordDeclaration {
                                         FROM creation_check
                                         """))
                         .since("sha256"),
-                // what was brought in has days of its own
+                // imported initiatives have their own dates
                 new Comparison(
                                 MILESTONE,
                                 PLANNED_ANEW,
@@ -202,7 +205,7 @@ class MilestoneRecords implements RecordDeclaration {
                                 Match.COPY,
                                 of("SELECT initiative, phase, planned FROM initiative_milestone" + PLANNED_HERE))
                         .since(PLANNED),
-                // each change, for a false one would hide what the first plan was
+                // every change is compared, because a forged one would hide the original plan
                 new Comparison(
                         MILESTONE,
                         PLANNED_ANEW,
@@ -213,7 +216,7 @@ class MilestoneRecords implements RecordDeclaration {
                                 """
                                 SELECT initiative, phase, day_after AS planned, person AS actor FROM initiative_plan_change ORDER BY id
                                 """)),
-                // the first plan: where a day was changed, the one before
+                // the original plan: for a changed date, the value before the first change
                 new Comparison(
                                 MILESTONE,
                                 Set.of("initiative.registered"),
@@ -266,7 +269,7 @@ class MilestoneRecords implements RecordDeclaration {
     }
 
     private static void named(Map<String, @Nullable Object> milestone) {
-        // one that there is none of stays as it is, and differs
+        // an unknown phase is left unchanged, and shows up as a difference
         milestone.put(
                 MILESTONE,
                 Arrays.stream(Phase.values())

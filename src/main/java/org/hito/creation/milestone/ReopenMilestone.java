@@ -23,8 +23,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * A condition lapsed, so the milestone that was approved with it goes before the council again by a vote of its own, while
- * the running phase goes on. Further conditions that lapse meanwhile open nothing: the vote is about the same milestone.
+ * Puts an approved milestone before the council again, in a separate vote, when a condition of its approval lapses. The
+ * running phase continues. Conditions that lapse in the meantime open no further vote on the same milestone.
  */
 @Component
 public class ReopenMilestone {
@@ -78,7 +78,7 @@ public class ReopenMilestone {
                 && initiative.milestone(phase).status().approved();
     }
 
-    /** The item that the council now has before it. */
+    /** Resubmits the milestone and returns the id of the new matter. */
     @Transactional(propagation = Propagation.MANDATORY)
     public UUID ask(UUID condition) {
         UUID item = compileDossier.again(
@@ -87,7 +87,7 @@ public class ReopenMilestone {
         return item;
     }
 
-    /** The director answers what the council sent back. */
+    /** Stores the director's answer after the council returned the milestone. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void answer(UUID condition, String answer) {
         reopenings.answered(condition, answer);

@@ -27,7 +27,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.JsonNode;
 
-/** Puts the action plan before the advisory council, where the initiative has one with somebody in it (Q31). */
+/** Puts the action plan to the initiative's advisory council, if it has one with members (Q31). */
 @Component
 public class RequestOpinions {
 
@@ -87,7 +87,7 @@ public class RequestOpinions {
                 days.endOfWorkingDay(open, clock.instant())));
     }
 
-    /** The plan in a few lines: advisers read no drafts, so the question carries it. */
+    /** Summarises the plan in a few lines for the question, because advisers cannot read drafts. */
     private String plan(UUID initiative, Phase phase) {
         List<String> lines = new ArrayList<>();
         lines.add(text("creation.advice.question"));
@@ -114,7 +114,7 @@ public class RequestOpinions {
         return String.join("\n", lines);
     }
 
-    /** What was submitted of the phases before, which advisers may read. */
+    /** The submitted dossiers of earlier phases, which advisers may read. */
     private List<Paper> papers(UUID initiative, Phase phase) {
         List<FrozenDossier> all = frozen.of(initiative);
         return Arrays.stream(Phase.values())

@@ -16,7 +16,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** A phase whose milestone came back: what was remarked, and which of its steps can be reopened. */
+/** Supplies the remarks on a returned milestone, and the steps of its phase that can be reopened. */
 @Component
 public class ReturnedPhase {
 
@@ -38,7 +38,7 @@ public class ReturnedPhase {
         this.messages = messages;
     }
 
-    /** The remarks of the last return; where nobody wrote one, the return or the recall itself is to be answered. */
+    /** Returns the remarks of the last return. If there are none, the return or recall itself is listed, to be answered. */
     public List<Remarks.Numbered> remarks(UUID initiative, Phase phase) {
         Milestone milestone = initiatives.get(initiative).milestone(phase);
         if (milestone.status() == MilestoneStatus.PENDING) {

@@ -1,4 +1,7 @@
-/** A milestone before its council: compiled, submitted, answered, returned, and opened again when a condition lapses. */
+/**
+ * The council's approval of milestones: submitting a dossier, applying the decision, answering remarks, and reopening a
+ * milestone when a condition lapses.
+ */
 @NullMarked
 package org.hito.creation.milestone;
 

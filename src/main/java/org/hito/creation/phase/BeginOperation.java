@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The last milestone stands approved: the initiative operates. */
+/** Moves an initiative into operation once its last milestone is approved. */
 @Component
 public class BeginOperation {
 

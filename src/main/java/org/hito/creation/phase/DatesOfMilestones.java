@@ -11,8 +11,8 @@ import org.hito.platform.CommunityCalendar;
 import org.springframework.stereotype.Component;
 
 /**
- * The one policy for the days of milestones, when an initiative is registered and whenever a day changes: none is over
- * already, and none lets milestones change places.
+ * Validates the planned dates of milestones, at registration and on every change: no date is in the past, and the milestones
+ * stay in order.
  */
 @Component
 public class DatesOfMilestones {
@@ -26,10 +26,10 @@ public class DatesOfMilestones {
     }
 
     /**
-     * What stands against a day.
+     * Returns the errors for a date.
      *
-     * @param plan the milestones that are open
-     * @param following whether those behind it go with it, so that none of them is passed
+     * @param plan the open milestones
+     * @param following whether the later milestones move with it, so that it overtakes none
      */
     public List<FieldError> refusals(
             String field, MilestonePlan plan, Phase phase, LocalDate wanted, boolean following) {
@@ -39,7 +39,7 @@ public class DatesOfMilestones {
         return outOfOrder(field, plan, phase, wanted, following);
     }
 
-    /** The same of a plan that was made elsewhere, whose days may be over. */
+    /** Checks only the order, for an imported plan whose dates may have passed. */
     public List<FieldError> outOfOrder(
             String field, MilestonePlan plan, Phase phase, LocalDate wanted, boolean following) {
         List<FieldError> errors = new ArrayList<>();

@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Begins a phase, or takes it up again after its milestone was returned. */
+/** Begins a phase, or re-enters it after its milestone was returned. */
 @Component
 public class EnterPhase {
 

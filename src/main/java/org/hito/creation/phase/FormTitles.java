@@ -7,7 +7,7 @@ import org.hito.workflow.task.FormTextSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Forms of entries, in the version that was filled in and in the reader's language. */
+/** Loads the title and schema of a form in the version that was filled in, in the user's language. */
 @Component
 public class FormTitles {
 

@@ -7,7 +7,7 @@ import java.util.UUID;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Since when an initiative is on hold. */
+/** Stores the periods in which an initiative is on hold. */
 @Component
 class Holds {
 
@@ -23,7 +23,7 @@ class Holds {
                 .update();
     }
 
-    /** Ends the running hold; when it had begun. */
+    /** Ends the current hold and returns when it began. */
     Optional<Instant> end(UUID initiative, Instant at) {
         return jdbc.sql("UPDATE creation_hold SET ended = ? WHERE initiative = ? AND ended IS NULL RETURNING since")
                 .params(Timestamp.from(at), initiative)

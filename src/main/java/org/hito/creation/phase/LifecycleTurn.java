@@ -27,18 +27,18 @@ public class LifecycleTurn {
         this.events = events;
     }
 
-    /** Changes the initiative after its open rounds have been locked: that is the order everywhere. */
+    /** Locks the initiative's open rounds and then changes it; this lock order applies everywhere. */
     public <T> T change(UUID initiative, Function<Initiative, T> change) {
         rounds.lockOpen(initiative);
         return initiatives.change(initiative, change);
     }
 
-    /** Tells the other modules. */
+    /** Publishes an event to the other modules. */
     public void announce(Object event) {
         events.publishEvent(event);
     }
 
-    /** Tells the process, after everybody else. */
+    /** Sends a message to the lifecycle process; call it last. */
     public void move(UUID initiative, String message) {
         processes.tell(message, PhaseModels.LIFECYCLE, initiative.toString(), Map.of());
     }

@@ -18,11 +18,11 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Tells director and chair that a phase has run past its planned date, once for each date. Nothing stops. */
+/** Notifies the director and the chair that a phase has passed its planned date, once per date. It blocks nothing. */
 @Component
 public class NotifyDelay {
 
-    /** Its notice ends when the milestone has another date, is submitted or is reached: see {@link Notices#withdraw}. */
+    /** The notification is withdrawn when the milestone is replanned, submitted or reached; see {@link Notices#withdraw}. */
     static final String EVENT = "initiative.delayed";
 
     private final Initiatives initiatives;
@@ -58,7 +58,7 @@ public class NotifyDelay {
                 .with("planned", planned.toString()));
     }
 
-    /** The milestone was submitted, or turns out to be reached long ago, so that nobody has to be told that it is awaited. */
+    /** Withdraws the notification, because the milestone was submitted or turns out to have been reached earlier. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void submitted(UUID id, Phase phase) {
         notices.withdraw(EVENT, id, Map.of("milestone", phase.milestone()));

@@ -12,7 +12,7 @@ import org.hito.workflow.task.Notices;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.stereotype.Component;
 
-/** Puts on record that a phase or the whole initiative is over, whatever ended it: the entry before tells that. */
+/** Records in the audit log that a phase or the whole initiative has ended. The cause is in the preceding entry. */
 @Component
 public class PhaseEnds {
 

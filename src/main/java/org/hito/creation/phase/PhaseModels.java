@@ -6,7 +6,7 @@ import java.util.Optional;
 import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
-/** Which model leads which phase. */
+/** Maps each phase to its BPMN process model. */
 public final class PhaseModels {
 
     public static final String LIFECYCLE = "initiative-lifecycle";
@@ -19,7 +19,7 @@ public final class PhaseModels {
 
     private PhaseModels() {}
 
-    /** Where the life of an initiative goes on that comes at this phase, or operating already (null). */
+    /** The lifecycle element at which an imported initiative starts, for this phase or, for null, for operation. */
     public static String entry(@Nullable Phase phase) {
         return phase == null
                 ? OPERATION
@@ -36,7 +36,7 @@ public final class PhaseModels {
                 .findFirst();
     }
 
-    /** The phase of a process that leads one. */
+    /** Returns the phase of a phase's process. */
     public static Phase of(String process) {
         return phase(process).orElseThrow(() -> new IllegalStateException(process + " leads no phase"));
     }

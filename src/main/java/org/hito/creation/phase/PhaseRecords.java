@@ -92,7 +92,7 @@ class PhaseRecords implements RecordDeclaration {
 
     private List<Comparison> comparisons() {
         return List.of(
-                // each of them has all its milestones, decided or not
+                // every initiative has all its milestones, decided or not
                 new Comparison(
                         INITIATIVE,
                         Set.of(REGISTERED),
@@ -153,7 +153,7 @@ class PhaseRecords implements RecordDeclaration {
                                         """),
                                 (event, value) -> event.equals(value) ? "ON_HOLD" : value)
                         .since("heldAt"),
-                // found by its moment, so that an end of which no entry tells it is held against nothing
+                // matched by time, so that the end of a hold without an audit entry matches nothing
                 new Comparison(
                                 INITIATIVE,
                                 Set.of("initiative.resumed"),
@@ -171,8 +171,8 @@ class PhaseRecords implements RecordDeclaration {
                                 Match.COPY,
                                 of("SELECT id AS initiative, name AS \"registeredName\" FROM initiative"))
                         .since("registeredName"),
-                // what came from elsewhere was described by nobody here, and a correction by an earlier version told
-                // the differences alone
+                // an imported initiative has no description entry, and earlier versions logged only the differences of
+                // a correction
                 new Comparison(
                                 "answer",
                                 Set.of("initiative.described", CORRECTED),
@@ -200,7 +200,7 @@ class PhaseRecords implements RecordDeclaration {
                                         """))
                         .since("corrections", "correctedAt")
                         .alwaysEntered(),
-                // a correction by an earlier version did not say what these were from then on
+                // earlier versions did not log the new values of a correction
                 new Comparison(
                                 INITIATIVE,
                                 Set.of(REGISTERED, CORRECTED),
@@ -244,7 +244,7 @@ class PhaseRecords implements RecordDeclaration {
                                 (event, moment) ->
                                         moment == null ? event.equals(REGISTERED) ? NOTHING : UNTOLD : moment)
                         .since("closedAt"),
-                // what came from elsewhere is left out of some comparisons
+                // imported initiatives are exempt from some comparisons
                 new Comparison(
                         INITIATIVE,
                         Set.of("initiative.brought-in"),
@@ -252,7 +252,7 @@ class PhaseRecords implements RecordDeclaration {
                         List.of(AUTHOR),
                         Match.LAST,
                         of("SELECT initiative, brought_by AS actor FROM creation_arrival")),
-                // what was launched before it came here is told of otherwise
+                // a launch before the import is logged by another event
                 new Comparison(
                         INITIATIVE,
                         Set.of("initiative.launched"),
@@ -266,7 +266,10 @@ class PhaseRecords implements RecordDeclaration {
                                 """)));
     }
 
-    /** The first entry calls it its data, which in those of corrections are the differences. */
+    /**
+     * Reads the description. The first entry has it in the field {@code data}; in corrections that field holds the
+     * differences.
+     */
     private static final class Descriptions implements Reading {
 
         @Override

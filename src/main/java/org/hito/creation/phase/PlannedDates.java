@@ -10,7 +10,7 @@ import org.hito.workflow.engine.Processes;
 import org.hito.workflow.task.InboxTasks;
 import org.springframework.stereotype.Component;
 
-/** When the phases should be done, and the reminders that hang on it. */
+/** Supplies the planned end of each phase, and moves the due dates and reminders that depend on it. */
 @Component
 public class PlannedDates {
 
@@ -33,7 +33,7 @@ public class PlannedDates {
         return calendar.endOf(initiatives.planned(initiative, phase));
     }
 
-    /** Tasks and reminder of a phase follow its date. */
+    /** Moves a phase's tasks and reminder to its new date. */
     void follow(UUID initiative, Phase phase, LocalDate planned) {
         Instant due = calendar.endOf(planned);
         tasks.due(PhaseModels.process(phase), initiative.toString(), due);

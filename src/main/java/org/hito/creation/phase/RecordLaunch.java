@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Puts the official launch before press and community on record (Q12). */
+/** Records the initiative's official public launch (Q12). */
 @Component
 public class RecordLaunch {
 

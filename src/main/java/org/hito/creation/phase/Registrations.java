@@ -12,7 +12,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What was entered when an initiative was registered. */
+/** Stores the answers of an initiative's registration form. */
 @Component
 public class Registrations implements GivenAnswers {
 
@@ -63,7 +63,7 @@ public class Registrations implements GivenAnswers {
         return form.equals(FORM) ? of(initiative).map(Kept::data) : Optional.empty();
     }
 
-    /** Other data take the place of those before, which are in the trail. */
+    /** Replaces the answers; the previous ones are in the audit log. */
     public void correct(UUID initiative, ObjectNode data, UUID author, Instant at) {
         jdbc.sql(
                         """

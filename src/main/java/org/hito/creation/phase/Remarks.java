@@ -6,14 +6,14 @@ import org.hito.initiative.Phase;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** With what submissions came back, and which steps were reopened for the next. */
+/** Stores the council's remarks on returned milestones, and the steps reopened for the next submission. */
 @Component
 public class Remarks {
 
     /** @param institution whose seat it came from */
     public record Numbered(int number, String institution, String remark) {}
 
-    /** Of all remarks that a query finds as {@code r}. */
+    /** The SQL hash of all remarks that a query selects as {@code r}. */
     public static final String FINGERPRINT =
             """
             encode(sha256(convert_to(coalesce(jsonb_agg(jsonb_build_array(r.number, r.institution, r.remark) ORDER BY r.number), '[]')::text,
@@ -50,7 +50,7 @@ public class Remarks {
                 .list();
     }
 
-    /** Changes with any word of the remarks on a submission, whose entry need not repeat them. */
+    /** Returns a hash of a submission's remarks, so that its audit entry need not repeat them. */
     public String fingerprint(UUID initiative, Phase phase, int round) {
         return jdbc.sql("SELECT " + FINGERPRINT
                         + " FROM creation_remark r WHERE r.initiative = ? AND r.phase = ? AND r.round = ?")

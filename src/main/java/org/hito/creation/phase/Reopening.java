@@ -6,10 +6,10 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A milestone before its council again because a condition of its approval lapsed.
+ * A milestone that is before its council again because a condition of its approval lapsed.
  *
  * @param text of the condition
- * @param answer of the director after the council sent it back, or null
+ * @param answer of the director after the council returned it, or null
  */
 public record Reopening(
         UUID condition, UUID initiative, Phase phase, String text, LocalDate due, @Nullable String answer) {}

@@ -15,7 +15,7 @@ import org.hito.workflow.task.TaskSubjects;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Milestones that were reopened, by the condition that lapsed. */
+/** Stores reopened milestones, keyed by the condition that lapsed. */
 @Component
 public class Reopenings implements TaskSubjects {
 

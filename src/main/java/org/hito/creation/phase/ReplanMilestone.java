@@ -146,7 +146,7 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
         return wanted;
     }
 
-    /** A hold gives all open milestones their time back. */
+    /** Postpones all open milestones by the length of a hold. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void afterHold(UUID id, Instant since) {
         int held = calendar.between(since, clock.instant());
@@ -164,7 +164,7 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
         }
     }
 
-    /** Tasks, reminder and notices go by the new date from now on. */
+    /** Records the change, and moves tasks, reminder and notifications to the new date. */
     private void follow(UUID id, Move move) {
         changes.keep(id, move, currentActor.get().person(), clock.instant());
         plannedDates.follow(id, move.phase(), move.to());
@@ -180,7 +180,7 @@ public class ReplanMilestone implements InputCommand<Initiative, SentPlan, None>
     /** Changes nothing: the page of a preview shows the plan as it is beside what would move. */
     private List<Move> moves(Initiative initiative, NewDate wanted) {
         checks.reject(NAME, check(initiative, wanted));
-        // refused also if nothing would change
+        // rejected even if nothing would change
         initiative.mustBePlannable(wanted.phase());
         return MilestonePlan.of(initiative.milestones())
                 .moved(wanted.phase(), wanted.planned(), wanted.following(), calendar);

@@ -84,7 +84,7 @@ public class ResumeInitiative implements InputCommand<Initiative, SentAct, None>
         return None.NONE;
     }
 
-    /** Work goes on; where the day that was set has come, the hold ends first. */
+    /** Resumes the suspended work. If the hold's end date has come, it ends the hold first. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void resumeWork(UUID initiative) {
         endHold(initiative);

@@ -9,10 +9,10 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another date for a milestone, as it is sent.
+ * The request body that changes the planned date of a milestone.
  *
- * @param following whether later milestones move by the same working days; not if it is left out
- * @param others keys that have no place in it
+ * @param following whether later milestones move by the same working days; false by default
+ * @param others unknown keys
  */
 public record SentPlan(
         @Schema(requiredMode = RequiredMode.REQUIRED, implementation = Phase.class) @Nullable String phase,

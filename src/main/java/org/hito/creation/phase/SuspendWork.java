@@ -7,7 +7,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Lets running phases, votes and their tasks rest, or go on. */
+/** Suspends and resumes an initiative's running phases, votes and tasks. */
 @Component
 public class SuspendWork {
 

@@ -14,7 +14,7 @@ import org.hito.platform.web.Paths;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Who can be professional or secretary of an initiative, by username. */
+/** Lists the users who can be an initiative's professional or secretary, as form options by username. */
 @Component
 public class TeamOptions {
 
@@ -38,7 +38,7 @@ public class TeamOptions {
                 : people.having(role).stream().map(PersonView::username).findFirst();
     }
 
-    /** Who has the part in an initiative. */
+    /** Returns the person who has this role in an initiative. */
     public Optional<PersonView> holder(UUID initiative, TeamRole role) {
         return team.of(initiative).stream()
                 .filter(it -> it.role() == role)

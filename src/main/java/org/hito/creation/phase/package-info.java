@@ -1,4 +1,4 @@
-/** The course of the four phases: which one is open, its dates, holds, remarks to answer, and its end. */
+/** An initiative's progress through the four phases: the current phase, planned dates, holds, remarks to answer, and closure. */
 @NamedInterface("phase")
 @NullMarked
 package org.hito.creation.phase;

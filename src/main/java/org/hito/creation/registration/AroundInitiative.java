@@ -7,7 +7,7 @@ import org.hito.identity.Role;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Who is around an initiative from its first day, unless somebody else is named. */
+/** Supplies the default council and team members of a new initiative. */
 @Component
 public class AroundInitiative {
 

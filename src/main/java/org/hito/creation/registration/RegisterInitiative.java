@@ -17,7 +17,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Begins the life of an initiative. When it is done, the first task of the mobilisation exists. */
+/** Registers an initiative and starts its lifecycle process, which creates the first task of the mobilisation phase. */
 @Component
 public class RegisterInitiative {
 
@@ -35,7 +35,7 @@ public class RegisterInitiative {
 
     /**
      * @param director who registers
-     * @param data the registration form as it was sent, kept for the dossier
+     * @param data the submitted registration form, stored for the dossier
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public Initiative execute(Registration registration, UUID director, DeployedForm form, ObjectNode data) {

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What registering an initiative asks for. */
+/** The form for registering an initiative. */
 public record RegisterInitiativeForm(
         String name,
         String opportunity,

@@ -116,7 +116,7 @@ public class RegisterInitiativeStart
         return new FormPrefill(data, team.all());
     }
 
-    /** Milestones at an even pace, on working days, for the director to move. */
+    /** Proposes evenly spaced milestone dates on working days, for the director to adjust. */
     private SortedMap<Phase, LocalDate> proposed() {
         SortedMap<Phase, LocalDate> days = new TreeMap<>();
         LocalDate today = calendar.today();
@@ -144,7 +144,7 @@ public class RegisterInitiativeStart
                 registration, people.current().id(), input.form().form(), input.data());
     }
 
-    /** The same policy as when a date is changed later; of two that are out of order the later one is refused. */
+    /** Applies the same rules as for later date changes. Of two dates out of order, the later milestone's is rejected. */
     private List<FieldError> wrongDates(Answers answers) {
         SortedMap<Phase, LocalDate> planned = new TreeMap<>();
         for (Phase phase : Phase.values()) {

@@ -1,4 +1,4 @@
-/** How an initiative comes into being: the form that registers it and the first turn of its life. */
+/** The registration of a new initiative: its form and the start of its lifecycle process. */
 @NamedInterface("registration")
 @NullMarked
 package org.hito.creation.registration;

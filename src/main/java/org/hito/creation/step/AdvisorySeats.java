@@ -12,7 +12,10 @@ import org.hito.initiative.FirmsOfCluster;
 import org.hito.initiative.KnownFirms;
 import org.springframework.stereotype.Component;
 
-/** Nine advisers are nine people of nine different firms of this cluster (Q31), or of firms still to be invited. */
+/**
+ * Validates the design of an advisory council: nine people from nine different firms of the cluster (Q31), or from firms
+ * still to be invited.
+ */
 @Component
 public class AdvisorySeats {
 
@@ -26,12 +29,15 @@ public class AdvisorySeats {
         this.toInvite = toInvite;
     }
 
-    /** Every seat whose firm is none of the cluster, or whose firm or holder was named before; what a seat lacks is empty. */
+    /**
+     * Returns an error for every seat whose firm is not in the cluster, or whose firm or holder is a duplicate. Missing
+     * values are passed as empty.
+     */
     public List<FieldError> errors(UUID initiative, List<String> firms, List<String> holders) {
         return errors(this.firms.known(initiative), toInvite::names, firms, holders);
     }
 
-    /** Whether a seat takes the name for its firm. */
+    /** Whether the name is valid as a seat's firm. */
     boolean fits(KnownFirms known, String firm) {
         return known.named(firm).isPresent() || toInvite.names(firm);
     }

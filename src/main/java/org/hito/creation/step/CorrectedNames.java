@@ -23,7 +23,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import tools.jackson.databind.JsonNode;
 
-/** Organisations that a corrected step names otherwise than before are called so in the register too, or leave it. */
+/** Renames or removes organisations in the register when a corrected step names them differently. */
 @Component
 class CorrectedNames implements ToldBeforehand {
 
@@ -95,7 +95,7 @@ class CorrectedNames implements ToldBeforehand {
                 .anyMatch(it -> names(it.data(), PlainName.of(name)));
     }
 
-    /** Whether another form names it as it stands now. */
+    /** Whether the current version of another form names it. */
     private static boolean elsewhere(List<FormEntry> given, FormEntry corrected, String name) {
         Map<String, FormEntry> newest = new LinkedHashMap<>();
         given.stream().filter(it -> !same(it, corrected)).forEach(it -> newest.put(it.businessKey() + it.form(), it));

@@ -10,7 +10,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Names that stand for firms still to be found, so that a design of nine seats is complete before there are nine firms. */
+/** Placeholder names for firms not yet recruited, so that nine advisory seats can be designed before there are nine firms. */
 @Component
 class FirmsToInvite {
 
@@ -30,7 +30,7 @@ class FirmsToInvite {
         return text("holder-to-name", number, LocaleContextHolder.getLocale());
     }
 
-    /** Does the name stand for a firm still to be found, in any language? */
+    /** Whether the name is such a placeholder, in any language. */
     boolean names(String firm) {
         return all().contains(FirmsOfCluster.plain(firm));
     }

@@ -12,7 +12,10 @@ import org.hito.platform.Permission;
 import org.hito.platform.StateMoved;
 import org.springframework.stereotype.Component;
 
-/** Money that came in of what a step told holds its promise in place: it may grow, and not fall below what came in. */
+/**
+ * Prevents a correction from reducing a pledged contribution below the money already received for it. The pledge may still
+ * grow.
+ */
 @Component
 public class MoneyStands {
 
@@ -24,7 +27,7 @@ public class MoneyStands {
         this.register = register;
     }
 
-    /** A row, as far as it promises something; contributions are known again by giver, purpose and currency. */
+    /** The pledge in a form row. Contributions are matched by contributor, purpose and currency. */
     public record Promised(String contributor, String purpose, String currency, BigDecimal amount) {
 
         private boolean tells(Contribution it) {
@@ -33,9 +36,9 @@ public class MoneyStands {
     }
 
     /**
-     * Leave to put rows in the place of those before.
+     * Permission to replace the earlier rows with new ones.
      *
-     * @param form that told them
+     * @param form the form that recorded them
      */
     public Permission permission(
             UUID initiative, String form, Collection<Promised> before, Collection<Promised> after) {
@@ -63,7 +66,7 @@ public class MoneyStands {
                 .findFirst();
     }
 
-    /** Whether people have recorded money beside what the form itself told. */
+    /** Whether users have recorded money movements other than those from the form itself. */
     private boolean hasMoved(Contribution contribution) {
         return contributions.movements(contribution.id()).stream()
                 .anyMatch(it -> !it.toldBy().equals(contribution.toldBy()));

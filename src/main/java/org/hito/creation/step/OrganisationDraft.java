@@ -23,8 +23,8 @@ import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A first organisation from what is known: firms of the register as advisers, the team as it is. When the step is done again,
- * seats of firms that left the cluster are for others.
+ * Prefills the form that designs the organisation: firms from the register as advisers, and the current team. When the step
+ * is redone, seats of firms that left the cluster are reassigned.
  */
 @Component
 public class OrganisationDraft {
@@ -69,7 +69,7 @@ public class OrganisationDraft {
         return new FormPrefill(data, team.all());
     }
 
-    /** Nine of them: those of before that still fit, the others for firms of the register, then for firms to invite. */
+    /** Fills nine seats: earlier ones that are still valid, then firms from the register, then placeholders. */
     private void seats(UUID initiative, JsonNode before, ArrayNode now) {
         KnownFirms known = firms.known(initiative);
         Set<String> taken = new HashSet<>();

@@ -20,14 +20,14 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Initiatives that lived before they came here, for programs. */
+/** The REST endpoint that reads the earlier history of an imported initiative. */
 @RestController
 @RequestMapping("/api/initiatives")
 class ArrivalApi {
 
     /**
-     * @param phase where it stood, or null where it operated already
-     * @param item what the council was asked last, or null
+     * @param phase its phase at the import, or null if it was already operating
+     * @param item the latest matter that asks the council to confirm it, or null
      */
     record ArrivalJson(
             @Nullable Phase phase,
@@ -49,7 +49,7 @@ class ArrivalApi {
     }
 
     /**
-     * @param decidedBy in words
+     * @param decidedBy as free text
      * @param files ids of documents
      */
     record PassedJson(Phase phase, LocalDate decided, String decidedBy, @Nullable String minutes, List<String> files) {

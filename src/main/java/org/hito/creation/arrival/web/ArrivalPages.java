@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 
-/** What is on record of the life that an initiative had before it came here. */
+/** The page that shows the earlier history of an imported initiative. */
 @Controller
 @RequestMapping("/initiatives/{id}/arrival")
 class ArrivalPages {
@@ -83,7 +83,7 @@ class ArrivalPages {
                                 .toList()));
         model.addAttribute(
                 "round",
-                // advisers read no rounds
+                // advisers may not read rounds
                 Stream.ofNullable(access.sight(initiative) == Sight.ADVISER ? null : arrival.item())
                         .flatMap(it -> rounds.last(it).stream())
                         .findFirst()

@@ -1,4 +1,4 @@
-/** Bringing in an initiative, and what is on record of its life before. */
+/** The page and REST endpoint for the earlier history of an imported initiative. */
 @NullMarked
 package org.hito.creation.arrival.web;
 

@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.check.CheckFoundations;
 import org.springframework.stereotype.Component;
 
-/** Checks what is founded and tells the gateway whether nothing is missing. */
+/** Checks that the designed bodies and posts exist, and passes the result to the gateway. */
 @Component
 class CheckFoundationsDelegate implements JavaDelegate {
 

@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.check.CheckMobilisation;
 import org.springframework.stereotype.Component;
 
-/** Checks the mobilisation and tells the gateway whether nothing is missing. */
+/** Runs the mobilisation check and passes the result to the gateway. */
 @Component
 class CheckMobilisationDelegate implements JavaDelegate {
 

@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.check.CheckReadiness;
 import org.springframework.stereotype.Component;
 
-/** Checks the readiness and tells the gateway whether nothing is missing. */
+/** Runs the readiness check and passes the result to the gateway. */
 @Component
 class CheckReadinessDelegate implements JavaDelegate {
 

@@ -11,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Asks about each gap that the checks have found. */
+/** Handles the task in which the team justifies each gap that the checks found. */
 @Component
 class JustifyGapsHandler implements FormHandler<JustifyGapsForm> {
 
@@ -32,7 +32,7 @@ class JustifyGapsHandler implements FormHandler<JustifyGapsForm> {
         return FormPrefill.of(data);
     }
 
-    /** The justification is kept with the dossier; nothing else changes. */
+    /** The justification is stored with the dossier; nothing else changes. */
     @Override
     public Map<String, Object> submitted(TaskFacts task, JustifyGapsForm form) {
         return Map.of();

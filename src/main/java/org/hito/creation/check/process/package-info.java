@@ -1,4 +1,4 @@
-/** The delegates and the form handler of the checks. They translate and hold no rule. */
+/** The delegates and the form handler of the phase checks. They contain no business rules. */
 @NullMarked
 package org.hito.creation.check.process;
 

@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Who directs an initiative, by API. */
+/** The REST endpoint that reads who directs an initiative. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/direction")
 class DirectionApi {

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Who directs an initiative.
  *
- * @param standIn who does the director's work now, or null while the director does
- * @param until last day of whoever stands in
- * @param named everybody who was named in the place of somebody, newest first
- * @param may what the reader may do now: {@code name}, {@code end-stand-in}
+ * @param standIn the acting director, or null if there is none
+ * @param until the acting director's last day
+ * @param named all successors and acting directors, newest first
+ * @param may the actions that the user may take now: {@code name}, {@code end-stand-in}
  */
 public record DirectionJson(
         String initiative,
@@ -25,7 +25,7 @@ public record DirectionJson(
 
     public record PersonJson(String username, String displayName) {}
 
-    /** @param ended when the time of whoever stood in was over; null while it lasts, and for a successor */
+    /** @param ended when an acting director's term ended; null while it lasts, and for a successor */
     public record NamedJson(
             DirectionKind kind,
             PersonJson person,

@@ -17,7 +17,7 @@ import org.hito.initiative.Directions.Direction;
 import org.hito.initiative.Initiative;
 import org.springframework.stereotype.Component;
 
-/** Tells who directs an initiative, and who did. */
+/** Builds the view of an initiative's current and former directors. */
 @Component
 class DirectionViews implements ApiView<DirectedInitiative, DirectionJson> {
 

@@ -1,4 +1,4 @@
-/** Pages and endpoints of who directs. */
+/** The pages and REST endpoints for an initiative's director and team. */
 @NullMarked
 package org.hito.creation.direction.web;
 

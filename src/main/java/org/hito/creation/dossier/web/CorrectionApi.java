@@ -19,12 +19,12 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What was entered in a phase, corrected by API; the form is named as in the sections of the dossier. */
+/** The REST endpoints for correcting a dossier's answers. The form is named as in the dossier's sections. */
 @RestController
 @RequestMapping("/api/initiatives/{id}/dossier/{form}/correction")
 class CorrectionApi {
 
-    /** @param data the answers that stand */
+    /** @param data the current answers */
     record CorrectionForm(@Schema(implementation = FormDefinition.class) ObjectNode schema, ObjectNode data) {}
 
     @WithoutWarnings
@@ -52,7 +52,7 @@ class CorrectionApi {
             description = "Send all answers, with the reason in `correctionGrounds`.")
     CorrectionResult correct(@PathVariable String id, @PathVariable String form, @RequestBody SentForm sent) {
         UUID initiative = Ids.ofInitiative(id);
-        // Whoever may not correct it does not learn that something else was wrong.
+        // The permission is checked first, so that an unauthorised user learns nothing about other errors.
         corrections.handed(initiative, form);
         corrections.execute(initiative, form, submission.data(sent, form));
         return new CorrectionResult(true);

@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The page on which a part of the dossier is corrected: its form with the answers that stand, and the reason. */
+/** The page for correcting a section of a dossier: its form with the current answers, and a field for the reason. */
 @Controller
 @RequestMapping("/initiatives/{id}/dossier/{form}/correction")
 class CorrectionPages {
@@ -65,7 +65,7 @@ class CorrectionPages {
         });
     }
 
-    /** The fields again, after an answer on which others depend. */
+    /** Re-renders the form's fields after an answer on which other fields depend. */
     @PostMapping("/fields")
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     String fields(
@@ -78,7 +78,7 @@ class CorrectionPages {
         return page.fields(around(initiative, handed), handed, params, model);
     }
 
-    /** The draft that the page keeps by itself. */
+    /** Saves the page's automatic draft. */
     @PostMapping("/draft")
     @NotACommand(NotACommand.Reason.FORM_SUPPORT)
     ResponseEntity<Void> draft(

@@ -18,7 +18,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Dossiers as data, with the words of their forms beside what was entered. */
+/** The REST endpoints for dossiers, as JSON with the forms' labels beside the answers, or as a PDF. */
 @RestController
 class DossierApi {
 
@@ -63,10 +63,10 @@ class DossierApi {
     }
 
     /**
-     * What was submitted as a paper, tagged for screen readers, with its fingerprint; in the language that is asked for.
+     * Returns a submitted dossier as a PDF in the requested language, tagged for screen readers and with its fingerprint.
      *
-     * @param phase only of this one, or of the last that was submitted
-     * @param round number of a submission, or the last one
+     * @param phase the phase; by default the last one submitted
+     * @param round number of a submission; by default the last one
      */
     @GetMapping(value = "/api/initiatives/{id}/dossier.pdf", produces = "application/pdf")
     @Operation(summary = "Download a submitted dossier as a PDF")

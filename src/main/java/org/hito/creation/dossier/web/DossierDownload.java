@@ -15,7 +15,7 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Component;
 
-/** A submitted dossier as a file, with a name that tells which, for everybody who may read it. */
+/** Builds the HTTP response that downloads a submitted dossier as a PDF, under a descriptive file name. */
 @Component
 class DossierDownload {
 

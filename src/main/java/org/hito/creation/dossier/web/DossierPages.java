@@ -19,7 +19,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The dossier of an initiative as a document, on screen and on paper. */
+/** The pages that show an initiative's dossier on screen, for printing and as a PDF. */
 @Controller
 class DossierPages {
 

@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The map of a cluster, to look around in: each view and each component is an address of its own. */
+/** The page for exploring the cluster map. Each view and each component has its own URL. */
 @Controller
 class MapPages {
 

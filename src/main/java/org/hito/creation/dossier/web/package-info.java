@@ -1,4 +1,4 @@
-/** The dossier over HTTP: pages, data, map and paper. */
+/** The pages and REST endpoints for dossiers, their corrections, the cluster map and the PDF. */
 @NullMarked
 package org.hito.creation.dossier.web;
 

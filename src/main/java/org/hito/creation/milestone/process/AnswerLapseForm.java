@@ -2,5 +2,5 @@ package org.hito.creation.milestone.process;
 
 import org.jspecify.annotations.Nullable;
 
-/** What the director answers to a council that sent a reopened milestone back. */
+/** The form in which the director answers a council that returned a reopened milestone. */
 public record AnswerLapseForm(@Nullable String condition, @Nullable String remarks, String answer) {}

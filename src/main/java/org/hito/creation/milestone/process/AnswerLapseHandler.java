@@ -13,7 +13,10 @@ import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Hands out the condition and the remarks, and keeps the answer for the next vote. */
+/**
+ * Handles the task of answering a returned, reopened milestone: shows the condition and the remarks, and stores the answer
+ * for the next vote.
+ */
 @Component
 class AnswerLapseHandler implements FormHandler<AnswerLapseForm> {
 

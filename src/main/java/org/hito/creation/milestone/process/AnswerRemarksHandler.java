@@ -16,7 +16,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Hands out the remarks of the last return and reopens the chosen steps. */
+/** Handles the task of answering the council's remarks: shows those of the last return and reopens the chosen steps. */
 @Component
 class AnswerRemarksHandler implements FormHandler<AnswerRemarksForm> {
 

@@ -18,7 +18,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Beside a task of a phase: the last remarks of the council, and the dossier so far. */
+/** Shows the council's latest remarks and the dossier so far beside a task of a phase. */
 @Component
 class PhaseAside implements TaskAside {
 

@@ -13,11 +13,11 @@ import org.hito.workflow.task.TaskScope;
 import org.hito.workflow.task.TaskScopes;
 import org.springframework.stereotype.Component;
 
-/** Tasks about a reopened milestone are for the director. */
+/** Assigns the tasks about a reopened milestone to the director. */
 @Component
 class ReopeningTasks implements TaskScopes {
 
-    /** Ours: working days to answer the council. */
+    /** The working days allowed for answering the council; Hito's own choice. */
     private static final int TERM = 10;
 
     private final Reopenings reopenings;

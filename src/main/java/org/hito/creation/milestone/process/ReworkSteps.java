@@ -8,7 +8,7 @@ import org.hito.creation.phase.process.ModelPhase;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** Forms of the steps that the director has reopened for the submission to come. */
+/** Supplies the process with the forms of the steps that the director reopened for the next submission. */
 @Component("reworkSteps")
 public class ReworkSteps implements ModelBean {
 

@@ -3,7 +3,7 @@ package org.hito.creation.milestone.process;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the director tells the council with the dossier. */
+/** The form with which the director submits a milestone: a summary, key points and risks for the council. */
 public record SubmitMilestoneForm(
         String summary,
         String request,

@@ -8,7 +8,7 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Hands out a first summary of the phase; the dossier is compiled when the token moves on. */
+/** Prefills the submission form with a draft summary. The dossier is compiled in the next process step. */
 @Component
 class SubmitMilestoneHandler implements FormHandler<SubmitMilestoneForm> {
 

@@ -1,4 +1,7 @@
-/** What the models of submission call: each translates and calls one use case. It holds no rule. */
+/**
+ * The delegates and form handlers for submitting and reopening milestones. Each calls one use case and contains no business
+ * rules.
+ */
 @NullMarked
 package org.hito.creation.milestone.process;
 

@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.phase.BeginOperation;
 import org.springframework.stereotype.Component;
 
-/** Begins the operation. */
+/** Moves the initiative into operation after its last milestone. */
 @Component
 class BeginOperationDelegate implements JavaDelegate {
 

@@ -26,8 +26,8 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
 /**
- * Tasks of an initiative are for its team and due when the milestone of their phase is planned. Steps that have the same name in
- * every phase say for which milestone they are.
+ * Assigns an initiative's creation tasks to its team, due on the planned date of their phase's milestone. Steps with the
+ * same name in every phase are labelled with their milestone.
  */
 @Component
 class CreationTasks implements TaskScopes, TaskSubjects {

@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.phase.EnterPhase;
 import org.springframework.stereotype.Component;
 
-/** Enters the phase that its model leads; {@code round} is the number of the submission to come. */
+/** Enters the phase of the current process; {@code round} is the number of the next submission. */
 @Component
 class EnterPhaseDelegate implements JavaDelegate {
 

@@ -9,11 +9,11 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** The day on which a hold ends by itself. */
+/** Supplies the timer date on which a hold ends automatically. */
 @Component("holdUntilDate")
 public class HoldUntilDate implements ModelBean {
 
-    /** The engine takes no timer without a date; a hold without one is ended by hand. */
+    /** The engine needs a date for every timer; a hold without an end date is ended manually. */
     private static final LocalDate NEVER = LocalDate.of(9999, 1, 1);
 
     private final Initiatives initiatives;

@@ -5,7 +5,7 @@ import org.camunda.bpm.engine.impl.persistence.entity.ExecutionEntity;
 import org.hito.creation.phase.PhaseModels;
 import org.hito.initiative.Phase;
 
-/** The phase that the model of a token leads. */
+/** Determines the phase from the process definition of an execution. */
 public final class ModelPhase {
 
     private ModelPhase() {}

@@ -7,7 +7,7 @@ import org.hito.creation.phase.NotifyDelay;
 import org.hito.workflow.task.Reminders;
 import org.springframework.stereotype.Component;
 
-/** Gives notice that the phase has run past its planned date. */
+/** Sends the notification that the phase has passed its planned date. */
 @Component
 class NotifyDelayDelegate implements JavaDelegate {
 

@@ -7,7 +7,7 @@ import org.hito.creation.phase.PlannedDates;
 import org.hito.workflow.engine.ModelBean;
 import org.springframework.stereotype.Component;
 
-/** The end of the day for which the milestone of the running phase is planned. */
+/** Supplies the timer date of the running phase: the end of its milestone's planned day. */
 @Component("plannedDate")
 public class PlannedDate implements ModelBean {
 

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The official launch before press and community. */
+/** The form that records the initiative's official public launch. */
 public record RecordLaunchForm(
         LocalDate launchedOn,
         String place,

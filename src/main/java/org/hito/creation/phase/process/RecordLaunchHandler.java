@@ -6,7 +6,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** The launch opens the last phase. */
+/** Handles the task that records the launch, which opens the last phase. */
 @Component
 class RecordLaunchHandler implements FormHandler<RecordLaunchForm> {
 

@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.phase.ResumeInitiative;
 import org.springframework.stereotype.Component;
 
-/** Lets work go on after a hold. */
+/** Resumes the initiative's work after a hold. */
 @Component
 class ResumeWorkDelegate implements JavaDelegate {
 

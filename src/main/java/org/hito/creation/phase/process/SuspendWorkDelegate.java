@@ -6,7 +6,7 @@ import org.camunda.bpm.engine.delegate.JavaDelegate;
 import org.hito.creation.phase.SuspendWork;
 import org.springframework.stereotype.Component;
 
-/** Lets the work below the running life of an initiative rest. */
+/** Suspends the subprocesses of an initiative's lifecycle during a hold. */
 @Component
 class SuspendWorkDelegate implements JavaDelegate {
 

@@ -1,4 +1,7 @@
-/** What the models of the phases call: each translates and calls one use case. It holds no rule. */
+/**
+ * The delegates and beans that the lifecycle and phase processes call. Each calls one use case and contains no business
+ * rules.
+ */
 @NullMarked
 package org.hito.creation.phase.process;
 

@@ -9,7 +9,7 @@ import org.hito.initiative.Phase;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An initiative as clients get it. Whoever sees its name only gets id, reference and name.
+ * An initiative in the REST API. A user who may see only its name gets id, reference and name.
  *
  * @param director username
  * @param milestones always four, in order
@@ -42,10 +42,11 @@ public record InitiativeJson(
 
     /**
      * @param round counts submissions, not lapses
-     * @param firstPlanned day that was planned at the registration
-     * @param replanned how often its day was changed since
-     * @param inTime whether it was approved by its planned day; null until it is, and where that was elsewhere
-     * @param broughtIn whether it was decided before the initiative came here
+     * @param firstPlanned the date planned at the registration
+     * @param replanned how often its date has changed since
+     * @param inTime whether it was approved by its planned date; null until it is approved, and if that was before the
+     *     import
+     * @param broughtIn whether it was decided before the initiative was imported
      */
     record MilestoneJson(
             Phase phase,

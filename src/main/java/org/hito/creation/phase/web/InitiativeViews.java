@@ -26,7 +26,7 @@ import org.hito.platform.NotFound;
 import org.hito.platform.past.Past;
 import org.springframework.stereotype.Component;
 
-/** Shows an initiative as far as the acting person sees it. */
+/** Builds the {@link InitiativeJson} of an initiative, limited to what the current user may see. */
 @Component
 public class InitiativeViews implements ApiView<Initiative, InitiativeJson> {
 

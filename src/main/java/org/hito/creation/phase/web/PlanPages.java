@@ -38,7 +38,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** The director changes a planned date, and sees what it moves before it is meant. */
+/** The page on which the director previews and changes the planned date of a milestone. */
 @Controller
 class PlanPages {
 
@@ -111,7 +111,7 @@ class PlanPages {
         return DelaySplit.of(move.from(), calendar.today(), earliest, move.to(), days);
     }
 
-    /** The planned day, or the one that is expected today where that is later; never one that has passed. */
+    /** The planned date, or the currently expected one if that is later; never a past date. */
     private LocalDate from(Initiative initiative, LocalDate planned) {
         return Stream.of(planned, calendar.today(), expected.of(initiative).orElse(planned))
                 .max(Comparator.naturalOrder())
@@ -140,7 +140,7 @@ class PlanPages {
         return "redirect:/initiatives/" + id;
     }
 
-    /** The same page with what would move; by script that part of it alone is taken over, so it is an answer, not a refusal. */
+    /** Shows the page with the dates that would move. A script swaps in that part, so the response is a success, not an error. */
     @PostMapping("/initiatives/{id}/plan/preview")
     @NotACommand(NotACommand.Reason.READ_ONLY)
     String preview(

@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.hito.initiative.MilestonePlan;
 
-/** What another date for a milestone would move, itself first. */
+/** The milestones that a new date would move, the changed one first. */
 public record PlanPreview(List<PlannedMove> moves) {
 
     /**

@@ -1,4 +1,4 @@
-/** What is done to an initiative from its page: put on hold, resumed, withdrawn, given another date. */
+/** The page for changing planned dates, and the JSON views of initiatives. */
 @NullMarked
 package org.hito.creation.phase.web;
 

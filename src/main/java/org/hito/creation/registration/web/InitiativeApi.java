@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Initiatives by API. */
+/** The REST endpoints that list and read initiatives and preview a change of plan. */
 @RestController
 @RequestMapping("/api/initiatives")
 class InitiativeApi {

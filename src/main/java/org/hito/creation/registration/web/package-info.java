@@ -1,4 +1,4 @@
-/** Registering an initiative, and initiatives as programs are told of them. */
+/** The REST endpoints for reading initiatives. */
 @NullMarked
 package org.hito.creation.registration.web;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import org.hito.organisation.register.ActorKind;
 import org.jspecify.annotations.Nullable;
 
-/** Institutions around the cluster and what they can do. */
+/** The form that assesses the institutions around the cluster and their capacities. */
 public record AssessInstitutionsForm(
         List<Row> institutions,
         @Nullable List<Gap> institutionGaps,

@@ -7,7 +7,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Institutions go to the register of actors. */
+/** Adds the assessed institutions to the register of participants. */
 @Component
 class AssessInstitutionsHandler implements FormHandler<AssessInstitutionsForm> {
 

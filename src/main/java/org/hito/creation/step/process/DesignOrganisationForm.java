@@ -3,7 +3,7 @@ package org.hito.creation.step.process;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Who orients, who directs, and with what means. */
+/** The form that designs the initiative's organisation: advisory council, director, team, working groups and resources. */
 public record DesignOrganisationForm(
         List<Seat> advisorySeats,
         String directorName,

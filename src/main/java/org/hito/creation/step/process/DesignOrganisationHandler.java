@@ -11,7 +11,10 @@ import org.hito.workflow.task.FormPrefill;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Nine advisers of nine different firms of the cluster, in person (Q31). */
+/**
+ * Handles the task that designs the organisation. It requires nine named advisers from nine different firms of the cluster
+ * (Q31).
+ */
 @Component
 class DesignOrganisationHandler implements FormHandler<DesignOrganisationForm> {
 

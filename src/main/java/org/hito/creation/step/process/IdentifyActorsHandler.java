@@ -7,7 +7,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** The register begins with the organisations that should be there. */
+/** Adds the identified organisations to the initiative's register of participants. */
 @Component
 class IdentifyActorsHandler implements FormHandler<IdentifyActorsForm> {
 

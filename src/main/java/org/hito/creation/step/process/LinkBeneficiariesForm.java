@@ -8,7 +8,7 @@ import org.hito.organisation.register.ChainLink;
 import org.hito.organisation.register.FirmSize;
 import org.jspecify.annotations.Nullable;
 
-/** Firms and further actors that join. */
+/** The form that lists the beneficiary firms and further participants that join. */
 public record LinkBeneficiariesForm(
         List<Firm> beneficiaries,
         @Nullable List<Joined> actors,

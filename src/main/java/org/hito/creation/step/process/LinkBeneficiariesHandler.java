@@ -9,7 +9,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Firms and further actors join the register; what the firms need is kept with the other needs. */
+/** Adds the joining firms and participants to the register, and records the firms' needs. */
 @Component
 class LinkBeneficiariesHandler implements FormHandler<LinkBeneficiariesForm> {
 

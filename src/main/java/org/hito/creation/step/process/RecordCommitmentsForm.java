@@ -6,7 +6,7 @@ import java.util.List;
 import org.hito.organisation.register.CommitmentKind;
 import org.jspecify.annotations.Nullable;
 
-/** What actors have committed to. */
+/** The form that records participants' commitments and the bottlenecks that they report. */
 public record RecordCommitmentsForm(
         List<Row> commitments,
         @Nullable List<Bottleneck> bottlenecks,

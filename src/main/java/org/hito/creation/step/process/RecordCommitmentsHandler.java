@@ -12,7 +12,10 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** Commitments go to the register of actors; money among them is a promised contribution, and bottlenecks are needs. */
+/**
+ * Stores participants' commitments in the register. Money commitments become pledged contributions, and bottlenecks become
+ * needs.
+ */
 @Component
 class RecordCommitmentsHandler implements FormHandler<RecordCommitmentsForm> {
 

@@ -7,7 +7,7 @@ import org.hito.finance.contribution.ContributionSource;
 import org.hito.finance.contribution.ContributionStatus;
 import org.jspecify.annotations.Nullable;
 
-/** Resources in cash and in kind to run and last. */
+/** The form that records the cash and in-kind resources with which the initiative will run and continue. */
 public record SecureResourcesForm(
         @Nullable List<Cash> cash,
         @Nullable List<InKind> inKind,

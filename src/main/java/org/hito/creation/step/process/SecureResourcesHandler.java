@@ -11,7 +11,7 @@ import org.hito.workflow.task.TaskFacts;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Resources are kept as contributions of actors, beside what the initiative needs. */
+/** Stores the secured resources as participants' contributions, together with the initiative's budget. */
 @Component
 class SecureResourcesHandler implements FormHandler<SecureResourcesForm> {
 

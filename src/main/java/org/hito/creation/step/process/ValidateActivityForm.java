@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What experts and business people say about the activity to bet on. */
+/** The form that records the opinions of experts and business people on the chosen economic activity. */
 public record ValidateActivityForm(
         List<Expert> experts,
         List<BusinessPerson> businessPeople,

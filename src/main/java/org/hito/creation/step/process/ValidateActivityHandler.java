@@ -6,7 +6,7 @@ import org.hito.workflow.task.FormHandler;
 import org.hito.workflow.task.TaskFacts;
 import org.springframework.stereotype.Component;
 
-/** A no sends the activity back to its characterisation. */
+/** Handles the validation of the economic activity. A "no" returns the process to the step that characterises it. */
 @Component
 class ValidateActivityHandler implements FormHandler<ValidateActivityForm> {
 

@@ -1,4 +1,4 @@
-/** The handlers of those forms. They translate and hold no rule. */
+/** The form handlers of the phases' steps. They contain no business rules. */
 @NullMarked
 package org.hito.creation.step.process;
 
