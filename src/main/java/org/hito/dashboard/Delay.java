@@ -6,7 +6,7 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.WorkingDays;
 import org.springframework.stereotype.Component;
 
-/** By how many working days an initiative is late, counted from the planned day of its running phase. */
+/** Calculates by how many working days an initiative is late, from the planned date of its running phase. */
 @Component
 public class Delay {
 
@@ -18,7 +18,7 @@ public class Delay {
         this.days = days;
     }
 
-    /** 0 where it is in time, and while it rests. */
+    /** Returns 0 if it is on time or on hold. */
     public int of(InitiativeList.Row it) {
         Phase phase = it.phase();
         return phase == null || !it.late()

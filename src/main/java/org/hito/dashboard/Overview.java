@@ -28,7 +28,7 @@ import org.hito.platform.web.Moments;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** An initiative at a glance: what is next and who has it, what was decided and under which conditions. */
+/** Loads an initiative's overview: the next steps and who has them, and the decisions with their conditions. */
 @Component
 public class Overview {
 
@@ -38,7 +38,7 @@ public class Overview {
     public record Figures(long actors, int documents, @Nullable Integer days) {}
 
     /**
-     * @param steps null for those who do not see running work
+     * @param steps null for users who may not see work in progress
      * @param roundOf path of the last round about the milestone of a phase, by the phase's name
      */
     public record Glance(
@@ -109,7 +109,7 @@ public class Overview {
                 members.stream().anyMatch(it -> it.person().equals(reader) && it.role() == TeamRole.DIRECTOR));
     }
 
-    /** All conditions of an initiative, settled ones too, the one that is due first before the others. */
+    /** Returns all conditions of an initiative, settled ones included, earliest due date first. */
     public List<FollowedCondition> conditions(UUID initiative) {
         return conditions
                 .page(new ConditionList.Filter(initiative, null, false), null, PageLimit.MAX)

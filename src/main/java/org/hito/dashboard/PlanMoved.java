@@ -12,7 +12,10 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** How far the planned day of a milestone has gone from the first one: who reads the new day alone takes a late initiative for one in time. */
+/**
+ * Shows how far a milestone's planned date has moved from the original plan. With the new date alone, a late initiative
+ * would look on time.
+ */
 @Component
 public class PlanMoved {
 
@@ -26,14 +29,14 @@ public class PlanMoved {
         this.messages = messages;
     }
 
-    /** From the first day to the one that is planned now; by 0 working days where both are the same. */
+    /** Returns the move from the original to the current date; 0 working days if they are the same. */
     public Move of(InitiativeList.Row initiative, Phase phase) {
         LocalDate first = initiative.firstPlanned().get(phase.ordinal());
         LocalDate planned = initiative.milestones().get(phase.ordinal()).planned();
         return new Move(phase, first, planned, days.shift(first, planned));
     }
 
-    /** The first day and how far it was moved, or nothing where the first plan holds. */
+    /** Describes the original date and the move; empty if the date has not changed. */
     public String said(InitiativeList.Row initiative, @Nullable Phase phase) {
         if (phase == null) {
             return "";
@@ -42,7 +45,7 @@ public class PlanMoved {
         return move.from().equals(move.to()) ? "" : say("portfolio.moved.first", moments.day(move.from()), by(move));
     }
 
-    /** By how many working days it was put off or brought forward. */
+    /** Describes by how many working days the date was postponed or brought forward. */
     public String by(Move move) {
         return say(
                 move.to().isBefore(move.from()) ? "portfolio.moved.earlier" : "portfolio.moved.later",

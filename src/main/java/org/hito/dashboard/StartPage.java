@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What stands on the start page of the acting person: what waits first, then what belongs to each of their roles. */
+/** Loads the current user's start page: pending work first, then a section for each of their roles. */
 @Component
 public class StartPage {
 
@@ -44,12 +44,12 @@ public class StartPage {
     private static final int ENTRIES = 8;
     private static final int DECIDED = 3;
 
-    /** Ours: more than a member has before a council at a time. */
+    /** Hito's own limit: more votes than a member has open at a time. */
     private static final int VOTES = 20;
 
     private static final Duration NEWS = Duration.ofDays(14);
 
-    /** An open round and whether the reader has voted, may not vote, or is awaited. */
+    /** An open round, and whether the user has voted, is recused or has yet to vote. */
     public record Vote(Round round, Standing standing) {}
 
     public enum Standing {
@@ -58,23 +58,27 @@ public class StartPage {
         RECUSED
     }
 
-    /** A working group of the reader. @param projects names of those that it carries */
+    /**
+     * A working group of the user.
+     *
+     * @param projects names of its projects
+     */
     public record Group(UUID id, String theme, List<String> projects) {}
 
     /** What an auditor sees first. */
     public record AuditDesk(List<Round> decisions, List<InitiativeHistory.Told> entries) {}
 
-    /** @param trailOpen the application could change the trail: both database roles are the same */
+    /** @param trailOpen the application could change the audit log, because both database roles are the same */
     public record AdminDesk(boolean trailOpen) {}
 
     /**
-     * The parts of the page; a null part is not for the reader.
+     * The sections of the page; a null section does not apply to the user.
      *
      * @param pending without ballots, which are listed with the votes
-     * @param awaited what waits and is no task
-     * @param mine initiatives to whose team the reader belongs
-     * @param decided what councils decided about these initiatives in the last days
-     * @param initiatives all that the reader sees, unless there are {@code moreInitiatives}
+     * @param awaited pending actions that are not tasks
+     * @param mine initiatives on whose team the user is
+     * @param decided recent council decisions on these initiatives
+     * @param initiatives all that the user sees, unless there are {@code moreInitiatives}
      */
     public record Desk(
             PersonView person,
@@ -90,12 +94,12 @@ public class StartPage {
             @Nullable AuditDesk audit,
             @Nullable AdminDesk admin) {
 
-        /** Whether only votes or reminders wait, so that an empty list of tasks would just be in their way. */
+        /** Whether only votes or reminders are pending, in which case the empty task list is hidden. */
         public boolean hasOtherWorkOnly() {
             return pending.isEmpty() && (asked() || !awaited.isEmpty());
         }
 
-        /** A vote of the reader is missing now, which stands before everything else. */
+        /** Whether the user has a vote outstanding, which is shown above everything else. */
         public boolean asked() {
             return votes != null && votes.stream().anyMatch(it -> it.standing() == Standing.AWAITED);
         }

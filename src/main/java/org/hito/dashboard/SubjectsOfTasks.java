@@ -17,7 +17,7 @@ import org.hito.workflow.task.TaskSubjects;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** What tasks are about whose name is the same for every condition, firm, question and session. */
+/** Declares the subjects shown for tasks that have the same name for every condition, firm, consultation and session. */
 @Configuration(proxyBeanMethods = false)
 class SubjectsOfTasks {
 

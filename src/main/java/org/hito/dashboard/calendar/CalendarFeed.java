@@ -25,14 +25,14 @@ import org.hito.platform.CommunityCalendar;
 import org.hito.platform.CommunityProfile;
 import org.springframework.stereotype.Component;
 
-/** The days of the acting person as an iCalendar file (RFC 5545), which calendars read again by themselves. */
+/** Writes the current user's calendar as an iCalendar file (RFC 5545), to which calendar apps can subscribe. */
 @Component
 public class CalendarFeed {
 
     private static final int DAYS_BACK = 31;
     private static final int MONTHS_AHEAD = 18;
     private static final int MAX_OVERDUE = 200;
-    /** Something that is due at a moment stands there with some length, or calendars show nothing of it. */
+    /** The duration given to a deadline. Calendar apps do not show entries of zero length. */
     private static final Duration SEEN = Duration.ofMinutes(15);
 
     private final DaysAhead days;
@@ -47,7 +47,7 @@ public class CalendarFeed {
         this.community = community;
     }
 
-    /** @param root where links lead, without a slash at its end */
+    /** @param root the base URL for links, without a trailing slash */
     public String file(String root) {
         LocalDate today = calendar.today();
         List<Dated> all = days.between(today.minusDays(DAYS_BACK), today.plusMonths(MONTHS_AHEAD));
@@ -59,7 +59,7 @@ public class CalendarFeed {
         all.forEach(it -> file.add(event(it, root)));
         StringWriter text = new StringWriter();
         try {
-            // a calendar without any entry is one too
+            // no validation, because an empty calendar must be written too
             new CalendarOutputter(false).output(file, text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

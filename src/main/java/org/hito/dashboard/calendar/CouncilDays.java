@@ -13,8 +13,9 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * Sessions that the acting person sees, and when and where the bodies meet that decide about that person's initiatives. Who waits for a
- * council knows its day; the session itself, with its agenda and papers, is seen by fewer.
+ * Loads calendar entries for the sessions that the current user may see, and for those of the bodies that decide on the
+ * user's initiatives. A user who waits for a council may know its date, even without access to the session's agenda and
+ * documents.
  */
 @Component
 class CouncilDays {
@@ -31,7 +32,7 @@ class CouncilDays {
             """
                     .formatted(DaysAsked.SPANS, SessionList.SEEN, Team.TODAY);
 
-    /** @param minutes how long it is planned to last */
+    /** @param minutes the planned duration */
     record Meeting(UUID id, UUID body, Instant planned, int minutes, String title, boolean over, boolean seen) {}
 
     private final JdbcClient jdbc;
@@ -49,7 +50,7 @@ class CouncilDays {
                 .map(this::dated);
     }
 
-    /** One that is not seen leads to its body. */
+    /** A session that the user may not see links to its body instead. */
     private Dated dated(Meeting it) {
         return new Dated(
                 Kind.SESSION,

@@ -7,13 +7,13 @@ import org.hito.workflow.deadline.Deadline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that has its day.
+ * An entry in the calendar.
  *
- * @param id stays the same for the same thing, whatever its day
- * @param at when it begins, or by when it is done; null where the day is all
- * @param until when it ends, or null
- * @param path the page that it is about
- * @param over it is done: a milestone was approved, a session was held
+ * @param id stable for the same subject, even if its date changes
+ * @param at the start time or deadline; null for an all-day entry
+ * @param until the end time, or null
+ * @param path the page that the entry links to
+ * @param over whether it is done, such as an approved milestone or a session that was held
  * @param deadline the declared due date that this entry shows, or null
  * @param onHold whether its initiative is on hold, so that it is not overdue
  */
@@ -78,7 +78,7 @@ public record Dated(
                 : !over && !onHold && day.isBefore(today) && kind != Kind.SESSION && kind != Kind.ENCOUNTER;
     }
 
-    /** What it is, in the order in which a day tells it. */
+    /** The kind of entry, in the order in which entries are listed within a day. */
     public enum Kind {
         SESSION,
         MILESTONE,
@@ -87,7 +87,7 @@ public record Dated(
         REVIEW,
         /** Last day on which a firm pays for a service. */
         PAYMENT,
-        /** A day of an encounter of firms. */
+        /** One day of a firm event. */
         ENCOUNTER,
         TASK
     }

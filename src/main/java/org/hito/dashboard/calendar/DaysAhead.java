@@ -19,14 +19,14 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What has its day between two days, as far as the acting person sees it. */
+/** Loads the calendar entries in a date range that the current user may see. */
 @Component
 public class DaysAhead {
 
-    /** Votes and conditions stand there themselves; the tasks that they give would say it twice. */
+    /** Tasks that are left out, because votes and conditions have calendar entries of their own. */
     private static final Set<String> TOLD = Set.of("vote-on-milestone", "choose-among", "meet-condition");
 
-    /** Ours: a month of somebody busy is read in one go. */
+    /** Hito's own choice: large enough to load a busy user's month in one query. */
     private static final int AT_ONCE = 1000;
 
     private final MilestoneDays milestones;
@@ -60,16 +60,16 @@ public class DaysAhead {
         this.deadlines = deadlines;
     }
 
-    /** Day by day, both days included. */
+    /** Returns the entries ordered by day. Both dates are inclusive. */
     @Transactional(readOnly = true)
     public List<Dated> between(LocalDate from, LocalDate to) {
         return of(DaysAsked.whole(from, to), tasks(from, to));
     }
 
     /**
-     * The same for a page, which shows the beginning of each day: of its tasks no more than that many.
+     * Returns the entries for a page that shows only the first few of each day.
      *
-     * @param most of the tasks of one day
+     * @param most the maximum number of tasks per day
      */
     @Transactional(readOnly = true)
     public List<Dated> between(LocalDate from, LocalDate to, int most) {
@@ -124,7 +124,7 @@ public class DaysAhead {
                 .map(it -> whole(Kind.CONDITION, it.id().toString(), it.due(), it.text(), "/conditions/" + it.id()));
     }
 
-    /** The list goes by day, so that it is read from the first day to the last. */
+    /** The task list is sorted by due date, so it is read only from the first day to the last. */
     private Stream<Dated> tasks(LocalDate from, LocalDate to) {
         String first = Cursor.of(calendar.startOf(from), "").encoded();
         Instant end = calendar.startOf(to.plusDays(1));
@@ -151,7 +151,7 @@ public class DaysAhead {
         return new Dated(kind, id, day, null, null, title, path, false);
     }
 
-    /** What it is and its title, as one line. */
+    /** Returns the entry's kind and title as one line. */
     public String said(Dated it) {
         if (it.deadline() != null) {
             return messages.getMessage(it.label(), null, LocaleContextHolder.getLocale()) + ": " + it.title();

@@ -8,15 +8,15 @@ import org.hito.platform.CommunityCalendar;
 import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 
 /**
- * Which days are asked for: all that they have, in one span, or the beginning of each, a span a day.
+ * The date range of a calendar query: either one span for the whole range, or one span per day to limit each day's entries.
  *
- * @param most of one kind in a span
+ * @param most the maximum number of entries of one kind per span
  */
 record DaysAsked(LocalDate from, LocalDate to, int most, boolean daily) {
 
     private static final int ALL = Integer.MAX_VALUE;
 
-    /** As a table for statements: days and moments, the last moment not included. {@link #bind} fills it. */
+    /** The spans as an SQL table of dates and instants; the end instant is exclusive. {@link #bind} sets its parameters. */
     static final String SPANS =
             "unnest(:firsts::date[], :lasts::date[], :begins::timestamptz[], :ends::timestamptz[]) AS span (first, last, begins, ends)";
 

@@ -10,7 +10,7 @@ import org.hito.firms.encounter.EncounterStatus;
 import org.hito.firms.encounter.Encounters;
 import org.springframework.stereotype.Component;
 
-/** Every day of the encounters that the acting person organises with others. */
+/** Loads one calendar entry for each day of the firm events that the current user helps to organise. */
 @Component
 class EncounterDays {
     private final Encounters encounters;

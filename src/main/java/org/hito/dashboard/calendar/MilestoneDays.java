@@ -15,11 +15,11 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Milestones on the days for which they are planned, and approved ones on those of their decisions. */
+/** Loads calendar entries for milestones: on the planned date, or on the decision date once approved. */
 @Component
 class MilestoneDays {
 
-    /** Each half begins with an index of its own days. */
+    /** Each half of the query starts from an index on its own date column. */
     private static final String DAYS =
             """
             SELECT m.* FROM %1$s CROSS JOIN LATERAL (

@@ -12,7 +12,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Until when councils vote in writing, and when they look at a decision again. */
+/** Loads calendar entries for the deadlines of written votes and for the review dates of decisions. */
 @Component
 class QuestionDays {
 
@@ -50,7 +50,7 @@ class QuestionDays {
         this.calendar = calendar;
     }
 
-    /** Written ones: who votes at a session finds the session. */
+    /** Only written votes. A vote at a session is covered by the session's entry. */
     Stream<Dated> votes(DaysAsked days) {
         return days.bind(scope.bind(jdbc.sql(VOTES)), calendar).query(Rows.of(Vote.class)).list().stream()
                 .map(it -> new Dated(

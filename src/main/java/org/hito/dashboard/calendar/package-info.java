@@ -1,4 +1,4 @@
-/** Everything that has a day, side by side: milestones, votes, sessions, conditions, reviews and tasks; as a page and for phones. */
+/** The calendar of milestones, votes, sessions, conditions, reviews and tasks, as a page and as an iCalendar feed. */
 @NullMarked
 package org.hito.dashboard.calendar;
 

@@ -35,17 +35,17 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** The initiatives of the acting person side by side, each as far as they see it. */
+/** Loads the timeline: the current user's initiatives with their progress, limited to what the user may see of each. */
 @Component
 public class Cockpit {
 
     /**
-     * An initiative on its way.
+     * One initiative on the timeline.
      *
-     * @param lateBy working days since the planned day of the running phase; 0 where it is not late, and while it rests
-     * @param waiting the longest waiting first
-     * @param waits how many things wait, told or not
-     * @param council that decides, or null: it is closed, or no body has it before it
+     * @param lateBy working days since the planned end of the current phase; 0 if it is not late or is on hold
+     * @param waiting the pending work, oldest first
+     * @param waits the number of all pending items, including those not listed
+     * @param council the deciding council; null if the initiative is closed or has none
      */
     public record Line(
             Row initiative,
@@ -61,7 +61,7 @@ public class Cockpit {
         }
     }
 
-    /** @param next its session that is called already, or null */
+    /** @param next the next convened session, or null */
     public record Council(UUID id, String name, @Nullable Next next) {}
 
     private final InitiativeList initiatives;
@@ -104,13 +104,13 @@ public class Cockpit {
         this.delay = delay;
     }
 
-    /** By name; initiatives of which the reader may know the name only are left out. */
+    /** Sorted by name. Omits initiatives of which the user may see only the name. */
     @Transactional(readOnly = true)
     public PageOf<Line> page(InitiativeList.Filter filter, @Nullable String after, int limit) {
         return page(filter, after, limit, Integer.MAX_VALUE);
     }
 
-    /** @param told so many of the things that wait in each */
+    /** @param told the maximum number of pending items listed per initiative */
     @Transactional(readOnly = true)
     public PageOf<Line> page(InitiativeList.Filter filter, @Nullable String after, int limit, int told) {
         return initiatives
@@ -155,7 +155,10 @@ public class Cockpit {
                 .toList();
     }
 
-    /** Those whose running work the reader sees, as {@link org.hito.initiative.InitiativeAccess#atWork} tells it of one. */
+    /**
+     * Returns the initiatives whose work in progress the user may see. The bulk version of
+     * {@link org.hito.initiative.InitiativeAccess#atWork}.
+     */
     private Set<UUID> atWork(Set<UUID> ids) {
         PersonView person = people.current();
         return person.has(Role.AUDITOR)
@@ -165,7 +168,7 @@ public class Cockpit {
                         .collect(toSet());
     }
 
-    /** By initiative. */
+    /** Returns the deciding councils by initiative id. */
     private Map<UUID, Council> councils(List<Row> rows) {
         Map<UUID, UUID> deciding = register.bodies(rows.stream()
                 .filter(it -> it.status() != InitiativeStatus.CLOSED)

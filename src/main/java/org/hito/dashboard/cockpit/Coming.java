@@ -6,12 +6,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that is to come before a council and does not yet.
+ * A matter that will go to a council but has not been submitted yet.
  *
- * @param name of the thing, or empty where its kind says it all: the plan of a year
- * @param due when its time runs out, or null
- * @param path where it is moved on
- * @param lacks what is missing; nothing where it only has to be put before the council
+ * @param name empty if the kind is enough, as for an annual plan
+ * @param due the deadline, or null
+ * @param path the page on which to work on it
+ * @param lacks the missing steps; empty if it only has to be submitted
  */
 public record Coming(
         Kind kind,
@@ -22,7 +22,7 @@ public record Coming(
         String path,
         List<Lack> lacks) {
 
-    /** Each has its words. */
+    /** Each constant has a translated label. */
     public enum Kind {
         MILESTONE,
         YEAR_PLAN,
@@ -32,8 +32,8 @@ public record Coming(
     }
 
     /**
-     * @param papers that the step asks for
-     * @param path where the reader does it now, or null
+     * @param papers the documents that the step requires
+     * @param path the page on which the user can do the step now, or null
      */
     public record Lack(String what, List<String> papers, @Nullable String path) {}
 

@@ -34,11 +34,14 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** What initiatives will put before their councils: milestones, years, large projects, and conditions whose time runs out. */
+/**
+ * Finds the matters that initiatives will submit to their councils: milestones, annual plans and reports, large projects,
+ * and conditions that are nearly due.
+ */
 @Component
 class ComingThings {
 
-    /** Ours: working days before its day on which a condition is worth a word with the council. */
+    /** Hito's own choice: a condition is listed from this many working days before its due date. */
     private static final int SOON = 10;
 
     private static final String YEAR = "operating-year";
@@ -78,9 +81,9 @@ class ComingThings {
     }
 
     /**
-     * By body.
+     * Returns the upcoming matters by body id.
      *
-     * @param initiatives at work, whose team the reader belongs to
+     * @param initiatives active initiatives whose team includes the user
      */
     Map<UUID, List<Coming>> of(List<Initiative> initiatives) {
         Map<UUID, Initiative> known = initiatives.stream().collect(toMap(Initiative::id, Function.identity()));
@@ -97,7 +100,7 @@ class ComingThings {
                         Objects.requireNonNull(known.get(it.initiative())).body())));
     }
 
-    /** Phases and years under way. */
+    /** The matters from phases and operating years in progress. */
     private List<Coming> worked(Map<UUID, Initiative> known, List<TaskRow> open, Set<String> mine) {
         Map<UUID, List<Indicator>> unfixed = indicators.withoutBaseline(known.keySet());
         return open.stream()
@@ -137,12 +140,12 @@ class ComingThings {
         return say("creation.milestone", phase.number(), say("creation.milestone." + phase));
     }
 
-    /** Without one, nobody can say what the year has changed. */
+    /** Without a baseline, the year's effect on an indicator cannot be measured. */
     private Lack baseline(Indicator it) {
         return new Lack(say("portfolio.ahead.baseline", it.name()), List.of(), "/indicators/" + it.id() + "/baseline");
     }
 
-    /** Projects that are large enough for the council to decide on their money, while they are formulated. */
+    /** Projects in formulation that are large enough for the council to decide on their funding. */
     private List<Coming> projects(Map<UUID, Initiative> known, List<TaskRow> open, Set<String> mine) {
         Map<UUID, List<TaskRow>> work = open.stream()
                 .filter(it -> it.project() != null && it.seat() == null)
@@ -170,7 +173,10 @@ class ComingThings {
                         .toList());
     }
 
-    /** The council may give more time or waive them; one that it is asked about already is a matter before it. */
+    /**
+     * Conditions that the council could extend or waive. Those with a motion are omitted, because they are already before
+     * the council.
+     */
     private List<Coming> conditions(Map<UUID, Initiative> known) {
         LocalDate soon = days.plus(calendar.today(), SOON);
         return conditions.pending(known.keySet(), soon).stream()
@@ -187,7 +193,7 @@ class ComingThings {
         return messages.getMessage(key, args, LocaleContextHolder.getLocale());
     }
 
-    /** The step itself where it is the only one and the reader's. */
+    /** Links to the task if it is the only open one and the user may do it; otherwise to the initiative. */
     private static String path(List<TaskRow> rows, Set<String> mine, Initiative initiative) {
         String only = rows.get(0).id();
         return rows.size() == 1 && mine.contains(only) ? "/tasks/" + only : "/initiatives/" + initiative.id();

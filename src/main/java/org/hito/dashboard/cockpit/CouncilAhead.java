@@ -34,18 +34,21 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What the next session of each council could decide of the initiatives of the acting person, and what is missing for the rest. */
+/**
+ * Lists, for each council of the current user's initiatives, the matters that its next session could decide and what the
+ * other matters still lack.
+ */
 @Component
 public class CouncilAhead {
 
     /**
-     * A matter that the council has before it.
+     * A matter that has been submitted to the council.
      *
-     * @param path of its open round, or of its initiative while there is none
-     * @param proposal by whom it is proposed for the next agenda, or null
-     * @param mayPropose the reader may do so now
-     * @param mayWithdraw the reader proposed it and may think better of it
-     * @param inWriting its written vote is open, and ends where a session takes it up
+     * @param path the page of its open round, or of its initiative if there is none
+     * @param proposal the proposal to put it on the next agenda, or null
+     * @param mayPropose whether the user may propose it now
+     * @param mayWithdraw whether the user proposed it and may withdraw the proposal
+     * @param inWriting whether a written vote is open; it ends if a session takes up the matter
      */
     public record Matter(
             Item item,
@@ -58,12 +61,12 @@ public class CouncilAhead {
             boolean inWriting) {}
 
     /**
-     * @param next its session that is called already, or null
-     * @param seesSession the reader may open that session
-     * @param convenes the reader may call the council to one
-     * @param agenda what stands on the agenda of that session
-     * @param waiting matters that may be put there
-     * @param coming what is to come before it, the ready things first
+     * @param next the next convened session, or null
+     * @param seesSession whether the user may open that session
+     * @param convenes whether the user may convene a session
+     * @param agenda the matters on that session's agenda
+     * @param waiting the matters that could be added to the agenda
+     * @param coming the matters not yet submitted, the ready ones first
      */
     public record Council(
             UUID id,
@@ -84,7 +87,7 @@ public class CouncilAhead {
         }
     }
 
-    /** @param next where the initiatives go on that come after these by name, or null */
+    /** @param next the cursor of the next page of initiatives, sorted by name, or null */
     public record Part(List<Council> councils, @Nullable String next) {}
 
     private static final InitiativeList.Filter MINE = new InitiativeList.Filter(null, null, null, false, true);
@@ -129,7 +132,7 @@ public class CouncilAhead {
         this.commands = commands;
     }
 
-    /** The council that meets first before the others; those without a session last. */
+    /** Sorted by the date of the next session. Councils without a session come last. */
     @Transactional(readOnly = true)
     public List<Council> mine() {
         return of(team.membershipsOf(currentActor.person()).stream()
@@ -139,9 +142,9 @@ public class CouncilAhead {
     }
 
     /**
-     * The same of some of these initiatives, by name, for who belongs to many.
+     * The same for one page of the user's initiatives, sorted by name, for users who have many.
      *
-     * @param after where the page before ended, or null
+     * @param after the cursor from the previous page, or null
      */
     @Transactional(readOnly = true)
     public Part part(@Nullable String after, int limit) {

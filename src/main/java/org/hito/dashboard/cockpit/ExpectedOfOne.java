@@ -19,7 +19,7 @@ import org.hito.platform.PageLimit;
 import org.hito.workflow.task.InboxTasks;
 import org.springframework.stereotype.Component;
 
-/** The day that the cockpit tells, for the page on which the plan of one initiative is changed. */
+/** Provides the timeline's forecast date to the page on which an initiative's plan is changed. */
 @Component
 class ExpectedOfOne implements ExpectedDay {
 

@@ -11,14 +11,17 @@ import org.hito.platform.WorkingDays;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** How many working days a phase took in the initiatives of the community that have it behind them, from decision to decision. */
+/**
+ * Computes how many working days each phase took, from decision to decision, in the community's initiatives that completed
+ * it.
+ */
 @Component
 class Pace {
 
-    /** Ours: of fewer than these nobody can say what is usual. */
+    /** Hito's own choice: the smallest sample from which a typical duration is computed. */
     static final int ENOUGH = 3;
 
-    /** The last ones tell how things go today; what began or ended elsewhere tells nothing of how things go here. */
+    /** Uses only the most recent phases, which reflect the current pace. Phases that began or ended outside Hito are excluded. */
     private static final String WALKED =
             """
             SELECT p.phase, walked.began, walked.decided FROM unnest(:phases) AS p (phase) CROSS JOIN LATERAL (
@@ -40,7 +43,7 @@ class Pace {
         this.days = days;
     }
 
-    /** The middle one of each phase; phases that too few have behind them are left out. */
+    /** Returns the median duration of each phase. Omits phases that too few initiatives have completed. */
     Map<Phase, Integer> usual() {
         Map<Phase, List<Integer>> all = new EnumMap<>(Phase.class);
         jdbc.sql(WALKED)

@@ -23,7 +23,7 @@ import org.hito.workflow.task.TaskRow;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Reckons when milestones are to be expected from what is open, and from what the councils have before them. */
+/** Forecasts the milestone dates of several initiatives from their open tasks, open votes and next sessions. */
 @Component
 class ReckonStations {
 
@@ -40,11 +40,11 @@ class ReckonStations {
     }
 
     /**
-     * By initiative.
+     * Returns the forecasts by initiative id.
      *
-     * @param open their tasks
-     * @param votes open rounds
-     * @param sessions the next one of the council of each, where it is called to one
+     * @param open the initiatives' open tasks
+     * @param votes the open rounds
+     * @param sessions the next convened session of each initiative's council, if any
      */
     Map<UUID, List<Station>> of(List<Row> rows, List<TaskRow> open, List<Open> votes, Map<UUID, Next> sessions) {
         Map<UUID, List<TaskRow>> openBy =

@@ -14,13 +14,13 @@ import org.hito.platform.WorkingDays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * When the milestones of one initiative are to be expected: from the steps that are left, at the pace of like initiatives, or at
- * that of its own plan where there are too few of them. Its director knows what steps do not tell, so none is expected before its
- * planned day; and phases to come take what the plan gives them, so that a delay moves them by the same days as the plan.
+ * Forecasts the milestone dates of one initiative from its remaining steps. Uses the pace of comparable initiatives, or that
+ * of its own plan if there are too few. The director knows more than the steps show, so no forecast is earlier than the
+ * planned date. Future phases take their planned duration, so a delay shifts them by the same number of days.
  */
 public final class Stations {
 
-    /** Why a day is expected; each has its sentence. */
+    /** The reason for a forecast date. Each constant has a translated explanation. */
     public enum Why {
         COUNCIL,
         SESSION,
@@ -34,12 +34,12 @@ public final class Stations {
     }
 
     /**
-     * A milestone on the way.
+     * The actual or forecast date of a milestone.
      *
-     * @param expected null where it is reached, and where nobody can say: on hold until further notice, closed, before a council that
-     *     is called to no session
-     * @param left steps before it is submitted, of all
-     * @param took working days that the phase is reckoned to take
+     * @param expected null if the milestone is reached or cannot be forecast: on hold indefinitely, closed, or waiting for a
+     *     council with no convened session
+     * @param left the steps that remain before submission
+     * @param took the estimated duration of the phase in working days
      */
     public record Station(
             Milestone milestone,
@@ -51,10 +51,10 @@ public final class Stations {
             int took) {}
 
     /**
-     * Where the running phase stands.
+     * The progress of the current phase.
      *
-     * @param votes days on which the council will have decided, by phase, while it does
-     * @param session when the council meets next, or null while it is called to no session
+     * @param votes the end dates of open votes, by phase
+     * @param session the date of the council's next session, or null if none is convened
      */
     record Progress(int left, int steps, Map<Phase, LocalDate> votes, @Nullable LocalDate session) {}
 
@@ -81,15 +81,15 @@ public final class Stations {
                             ? unknown(milestone, initiative)
                             : open(milestone, at, own, milestone.phase() == initiative.phase(), progress);
             stations.add(station);
-            // what was decided before it came here leaves the plan to begin with its registration
+            // after an imported milestone, the plan starts on the registration date
             planned = milestone.broughtIn() ? registered : milestone.planned();
-            // what follows something of which nobody knows the day has none either
+            // if a milestone has no forecast date, the later ones have none either
             at = station.reached() == null ? station.expected() : at;
         }
         return stations;
     }
 
-    /** From when on the open work is reckoned, or null where nobody knows. */
+    /** Returns the date from which the remaining work is forecast, or null if it is unknown. */
     private @Nullable LocalDate begins(InitiativeList.Row initiative) {
         LocalDate today = calendar.today();
         LocalDate until = initiative.heldUntil();
@@ -119,7 +119,7 @@ public final class Stations {
             return new Station(it, null, decided, Why.COUNCIL, 0, progress.steps(), 0);
         }
         if (it.status() == MilestoneStatus.HELD || it.status() == MilestoneStatus.SUBMITTED && progress.left() == 0) {
-            // put off, or not voted on yet: the next thing is a session
+            // adjourned, or not voted on yet: the next step is a session
             LocalDate meets = progress.session();
             return new Station(it, null, meets, meets == null ? Why.NO_SESSION : Why.SESSION, 0, progress.steps(), 0);
         }

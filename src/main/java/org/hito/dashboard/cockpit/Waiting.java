@@ -5,11 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that waits, and for whom.
+ * An item of pending work and the people responsible for it.
  *
- * @param what the step, with what it is about
- * @param who names of those who can move it; never empty, as what nobody has is the administrator's
- * @param due null where no day is set, and while it rests
+ * @param what the step and its subject
+ * @param who the names of those who can do it; never empty, because unassigned work falls to the administrators
+ * @param due null if there is no due date or the work is on hold
  */
 public record Waiting(String what, List<String> who, Instant since, @Nullable Instant due) {
 

@@ -20,15 +20,18 @@ import org.hito.workflow.task.TaskRow;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** The steps of a phase or a year that are left before its result comes before the council, and the papers that they ask for. */
+/**
+ * Finds the steps of a phase or operating year that remain before it is submitted to the council, and the documents that
+ * they require.
+ */
 @Component
 class WayToCouncil {
 
-    /** Steps that put something before a council. */
+    /** The steps that submit a matter to a council. */
     private static final Set<String> SUBMIT =
             Set.of("UserTask_SubmitMilestone", "UserTask_PlanYear", "UserTask_ReportYear");
 
-    /** @param last the step that puts it before the council */
+    /** @param last the step that submits the matter */
     record Way(String last, List<Lack> lacks) {}
 
     private final Models models;
@@ -44,10 +47,10 @@ class WayToCouncil {
     }
 
     /**
-     * Empty where nothing of it goes to a council any more.
+     * Returns empty if no submission to a council remains.
      *
-     * @param open tasks of one running process
-     * @param mine ids of those that the reader may do
+     * @param open the open tasks of one process instance
+     * @param mine the ids of the tasks that the user may do
      */
     Optional<Way> of(List<TaskRow> open, Set<String> mine) {
         Set<String> ahead = new LinkedHashSet<>();
@@ -58,7 +61,7 @@ class WayToCouncil {
         return ahead.stream().filter(SUBMIT::contains).findFirst().map(last -> new Way(last, lacks(open, mine, ahead)));
     }
 
-    /** What is open now, then what follows until it is submitted. */
+    /** The open steps, followed by the later ones up to the submission. */
     private List<Lack> lacks(List<TaskRow> open, Set<String> mine, Set<String> ahead) {
         String definition = open.get(0).processDefinition();
         List<Lack> lacks = new ArrayList<>();
@@ -83,7 +86,7 @@ class WayToCouncil {
 
     private record Papers(String definition, String form, String language) {}
 
-    /** The same steps are left in many initiatives. */
+    /** Cached, because many initiatives have the same steps left. */
     private List<String> papers(String definition, String form) {
         return ReadOnce.read(
                 new Papers(definition, form, LocaleContextHolder.getLocale().getLanguage()),
@@ -95,7 +98,7 @@ class WayToCouncil {
         try {
             deployed = forms.of(definition, form);
         } catch (NotFound anyOfSeveral) {
-            // which step a returned phase takes up again is not known before
+            // the step at which a returned phase resumes is not known in advance
             return List.of();
         }
         return deployed.schema().localised(texts.of(deployed, LocaleContextHolder.getLocale())).fields().stream()

@@ -31,7 +31,10 @@ import org.hito.workflow.task.TaskThings.Thing;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Tells of open tasks, and of what is open without one, for whom each waits: in as many questions for sixty initiatives as for one. */
+/**
+ * Finds the pending work of initiatives, with or without a task, and who is responsible for each item. The number of queries
+ * does not depend on the number of initiatives.
+ */
 @Component
 class WhatWaits {
 
@@ -66,8 +69,8 @@ class WhatWaits {
     }
 
     /**
-     * @param longest the longest waiting first
-     * @param count of all, those that are not told too
+     * @param longest the listed items, oldest first
+     * @param count the number of all items, including those not listed
      */
     record Waits(List<Waiting> longest, int count) {
 
@@ -75,11 +78,11 @@ class WhatWaits {
     }
 
     /**
-     * By initiative.
+     * Returns the pending work by initiative id.
      *
-     * @param open tasks that the reader may know of
-     * @param initiatives whose running work the reader sees
-     * @param most that are told of each; of the others nothing is looked up
+     * @param open the tasks that the user may see
+     * @param initiatives those whose work in progress the user may see
+     * @param most the maximum number of items listed per initiative; no details are loaded for the rest
      */
     Map<UUID, Waits> of(List<TaskRow> open, Collection<UUID> initiatives, int most) {
         Map<UUID, List<List<TaskRow>>> tasks = together(open).stream()
@@ -109,7 +112,7 @@ class WhatWaits {
         return waits;
     }
 
-    /** Ballots of one round are one thing that waits for several. */
+    /** Groups the ballot tasks of one round into a single item. */
     private static Collection<List<TaskRow>> together(List<TaskRow> open) {
         Map<String, List<TaskRow>> together = new LinkedHashMap<>();
         open.forEach(
@@ -163,7 +166,7 @@ class WhatWaits {
                                 it.until() == null ? null : calendar.endOf(it.until()))));
     }
 
-    /** What nobody is there for is the administrator's. */
+    /** Falls back to the administrators if nobody is responsible. */
     private List<String> called(Set<UUID> ids, Map<UUID, PersonView> known) {
         List<PersonView> there =
                 ids.stream().map(known::get).filter(Objects::nonNull).toList();

@@ -1,4 +1,4 @@
-/** What a director of several initiatives looks at first: where each one is on its way, what slips, and what waits for whom. */
+/** The timeline, a director's overview of several initiatives: their progress, delays and pending work. */
 @NullMarked
 package org.hito.dashboard.cockpit;
 

@@ -15,10 +15,10 @@ import org.hito.council.rule.Tally;
 import org.hito.council.rule.TallyPolicy;
 
 /**
- * A body as the institution would leave it.
+ * The state of a body if an institution left it.
  *
- * @param seats as they are today, each with whether it would become vacant
- * @param before what its next vote could count on today, by the rule that holds
+ * @param seats the current seats, each with whether it would become vacant
+ * @param before the possible tally of a vote today, under the current rule
  * @param after the same without the institution
  */
 record BodyLeft(Body body, List<SeatLeft> seats, Tally before, Tally after) {
@@ -28,7 +28,7 @@ record BodyLeft(Body body, List<SeatLeft> seats, Tally before, Tally after) {
 
     record SeatLeft(Seat seat, boolean leaves) {
 
-        /** As it stands once the institution is gone. */
+        /** Returns the seat as it would be after the departure. */
         Seat after() {
             return leaves
                     ? new Seat(
@@ -48,7 +48,7 @@ record BodyLeft(Body body, List<SeatLeft> seats, Tally before, Tally after) {
         }
     }
 
-    /** @param never who does not vote on the matters of the initiative */
+    /** @param never the people who may not vote on the initiative's matters */
     static BodyLeft of(Body body, List<Seat> seats, Predicate<Seat> leaving, Set<UUID> never) {
         List<SeatLeft> left = seats.stream()
                 .map(it -> new SeatLeft(it, it.holder() != null && leaving.test(it)))
@@ -56,7 +56,7 @@ record BodyLeft(Body body, List<SeatLeft> seats, Tally before, Tally after) {
         return new BodyLeft(body, left, count(body, seats, never), count(body, after(left), never));
     }
 
-    /** The same seats on a matter on which others do not vote either. */
+    /** Recounts the same seats for a matter from which other people are excluded too. */
     BodyLeft on(Set<UUID> never) {
         return new BodyLeft(
                 body,
@@ -89,7 +89,7 @@ record BodyLeft(Body body, List<SeatLeft> seats, Tally before, Tally after) {
         return body.kind() == BodyKind.ADVISORY_COUNCIL;
     }
 
-    /** It could approve something today, and no more without the institution. */
+    /** Whether the body can approve a matter today but could not without the institution. */
     boolean stops() {
         return !advises() && approves(before) && !approves(after);
     }

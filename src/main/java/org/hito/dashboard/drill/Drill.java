@@ -13,16 +13,16 @@ import org.hito.project.register.Gate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an initiative loses if an institution leaves it today, as far as the reader sees it.
+ * The losses of an initiative if an institution left it today, limited to what the user may see.
  *
- * @param institution as the register names it
- * @param bodies in which it has a seat that somebody holds
- * @param sums of all that would not come, by currency
- * @param money the same one by one, without what is for projects that the reader does not see
- * @param matters that nobody could approve any more
- * @param votes that are open and in which it has not voted
- * @param projects in which it takes part
- * @param actions of the running year that it answers for
+ * @param institution its name in the register
+ * @param bodies the bodies in which it has an occupied seat
+ * @param sums the total lost contributions, by currency
+ * @param money the single lost contributions, except those for projects that the user may not see
+ * @param matters the matters that could no longer be approved
+ * @param votes the open votes in which it has not voted
+ * @param projects the projects in which it takes part
+ * @param actions the actions of the current year that it owns
  */
 public record Drill(
         String institution,
@@ -35,7 +35,7 @@ public record Drill(
         List<LostCommitment> commitments,
         List<LostAction> actions) {
 
-    /** What becomes of a seat. */
+    /** The state of a seat after the departure. */
     public enum SeatAfter {
         STAYS,
         LEAVES,
@@ -43,14 +43,14 @@ public record Drill(
     }
 
     /**
-     * @param seats first those that stay
-     * @param held seats held today
-     * @param left seats that would still be held
-     * @param quorum how many votes it would take then; null for advisers, who do not vote
-     * @param decides it could still approve something
-     * @param breaks it can today, and could not then
-     * @param losesChair whoever presides would leave
-     * @param reasons why it could not
+     * @param seats the remaining ones first
+     * @param held the number of seats occupied today
+     * @param left the number of seats that would still be occupied
+     * @param quorum the votes needed after the departure; null for an advisory council, which does not vote
+     * @param decides whether it could still approve a matter
+     * @param breaks whether it can approve today but could not afterwards
+     * @param losesChair whether the chair would leave
+     * @param reasons why it could not approve
      */
     public record BodyAfter(
             UUID id,
@@ -66,14 +66,14 @@ public record Drill(
             List<String> reasons) {}
 
     /**
-     * @param expected promised by everybody and not received yet
-     * @param lost the part of it that the institution promised
+     * @param expected the amount pledged by all contributors and not yet received
+     * @param lost the institution's share of that amount
      */
     public record LostSum(String currency, BigDecimal expected, BigDecimal lost) {}
 
     /**
-     * @param project null for what is for the initiative itself
-     * @param lost promised and not received
+     * @param project null for a contribution to the initiative itself
+     * @param lost the amount pledged and not received
      */
     public record LostMoney(
             UUID contribution,
@@ -87,7 +87,7 @@ public record Drill(
             BigDecimal lost,
             @Nullable LocalDate due) {}
 
-    /** What is to be approved. */
+    /** The kind of matter that needs approval. */
     public enum Matter {
         MILESTONE,
         YEAR,
@@ -95,9 +95,9 @@ public record Drill(
     }
 
     /**
-     * @param phase of a milestone
-     * @param project before a gate
-     * @param body that could not approve it; null where the people who decide would be gone
+     * @param phase set for a milestone
+     * @param project set for a gate
+     * @param body the body that could not approve it; null if the individuals who decide would be gone
      */
     public record StoppedMatter(
             Matter matter,
@@ -108,23 +108,23 @@ public record Drill(
             @Nullable String body) {}
 
     /**
-     * @param silent seats that would not vote any more
-     * @param quorum votes that it takes
-     * @param possible votes that could still be cast, those that are counted
-     * @param lapses even if everybody else votes
+     * @param silent the number of seats that would no longer vote
+     * @param quorum the votes needed
+     * @param possible the votes that could still be reached, including those already cast
+     * @param lapses whether the vote would lapse even if everybody else voted
      */
     public record VoteAtRisk(
             UUID round, String title, Instant deadline, int silent, int quorum, int possible, boolean lapses) {}
 
-    /** @param part what it does in the project */
+    /** @param part the institution's role in the project */
     public record LostPart(UUID project, String name, String part) {}
 
     public record LostCommitment(CommitmentKind kind, String description, @Nullable LocalDate until) {}
 
-    /** An action of the running year that nobody would answer for. */
+    /** An action of the current year that would lose its owner. */
     public record LostAction(UUID id, String name) {}
 
-    /** Nothing rests on it. */
+    /** Whether nothing depends on the institution. */
     public boolean harmless() {
         return bodies.isEmpty()
                 && sums.isEmpty()

@@ -14,14 +14,14 @@ import org.hito.organisation.register.RegisteredActor;
 import org.hito.project.register.Project;
 
 /**
- * What an initiative rests on today.
+ * The seats, contributions and work that an initiative depends on today.
  *
- * @param seats of each body that decides for it, advises it or belongs to it
- * @param expected contributions of which something is still to come, projects included
- * @param projects that have not ended, those that the reader sees
- * @param actions of the running year that are not done
- * @param votes that are open, those that the reader sees
- * @param readsWork whether the reader is in the team or an auditor; others get no contributions
+ * @param seats the seats of each body that decides for it, advises it or belongs to it
+ * @param expected the contributions not yet fully received, including those to projects
+ * @param projects the unfinished projects that the user may see
+ * @param actions the unfinished actions of the current year
+ * @param votes the open votes that the user may see
+ * @param readsWork whether the user is a team member or an auditor; others get no contributions
  */
 record Ground(
         Initiative initiative,
@@ -34,7 +34,7 @@ record Ground(
         List<OwnedAction> actions,
         boolean readsWork) {
 
-    /** The projects whose current partners the reader may know. */
+    /** Returns the projects whose current partners the user may see. */
     List<Project> projectsAtWork() {
         return readsWork ? projects : List.of();
     }

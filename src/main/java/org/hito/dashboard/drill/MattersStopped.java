@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Milestones, years and gates that nobody could approve any more, by whoever decides on each. What is being voted on is judged by that
- * vote, which keeps its seats and its rule; what comes after it is not.
+ * Finds the milestones, annual plans and reports, and gates whose deciders could no longer approve them after a departure. A
+ * matter in an open vote is judged by that vote's frozen seats and rule; later matters are not.
  */
 @Component
 class MattersStopped {
@@ -46,7 +46,7 @@ class MattersStopped {
         this.bodies = bodies;
     }
 
-    /** @param leaving tells the institution by its name */
+    /** @param leaving tests whether a name is that of the departing institution */
     List<StoppedMatter> of(Ground ground, List<BodyLeft> left, Predicate<String> leaving) {
         Initiative initiative = ground.initiative();
         @Nullable
@@ -86,14 +86,14 @@ class MattersStopped {
         return stopped;
     }
 
-    /** It is being voted on, and could be approved without the institution. */
+    /** Whether the matter is in an open vote that could approve it without the institution. */
     private boolean passes(Ground ground, Predicate<String> leaving, Predicate<Item> about) {
         return ground.votes().stream()
                 .filter(it -> about.test(it.item()))
                 .anyMatch(it -> VotesLeft.approvable(it, seat -> seat.awaited() && !leaving.test(seat.institution())));
     }
 
-    /** At G2, now or later; what it cost to get there is decided by others. */
+    /** Whether the council decides on the project at G2, now or later. Others decide the earlier gates. */
     private boolean goesBeforeCouncil(Project project) {
         return project.gate() == Gate.G2 && project.stopped()
                 || project.gate().compareTo(Gate.G2) <= 0

@@ -27,7 +27,7 @@ import org.hito.project.register.ProjectList;
 import org.hito.project.register.Projects;
 import org.springframework.stereotype.Component;
 
-/** Reads what an initiative rests on, for whoever sees the initiative. */
+/** Loads the seats, contributions and work that an initiative depends on, for any user who may see the initiative. */
 @Component
 class ReadGround {
 

@@ -33,7 +33,10 @@ import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Transactional;
 
-/** Answers what an initiative loses if an institution leaves it, for whoever sees the initiative. It only reads. */
+/**
+ * Simulates an institution's departure from an initiative (the "drill"), for any user who may see the initiative. Changes
+ * nothing.
+ */
 @Component
 public class RunDrill {
 
@@ -60,12 +63,12 @@ public class RunDrill {
     }
 
     /**
-     * @param institutions that hold a seat, promised something, take part in a project or committed themselves, by name
-     * @param drill null where none of them was asked for
+     * @param institutions those with a seat, a pledge, a role in a project or a commitment, sorted by name
+     * @param drill null if none of them was selected
      */
     public record Answer(List<String> institutions, @Nullable Drill drill) {}
 
-    /** @param institution any name that it has or had; of an unknown one there is no drill */
+    /** @param institution a current or former name; an unknown name gives no simulation */
     @Transactional(readOnly = true)
     public Answer execute(UUID initiative, String institution) {
         Ground ground = readGround.of(access.visible(initiative));
@@ -80,7 +83,7 @@ public class RunDrill {
                         .orElse(null));
     }
 
-    /** Names by key, as the register has them where it knows them. */
+    /** Returns the institutions' names by key, preferring the spelling in the register. */
     private static Map<String, String> institutions(Ground ground) {
         Spellings spellings = ground.spellings();
         Map<String, String> registered = new HashMap<>();
@@ -100,7 +103,7 @@ public class RunDrill {
                         ground.actors().stream()
                                 .filter(it -> !it.commitments().isEmpty())
                                 .map(it -> it.actor().name()),
-                        // a person who answers for one is no institution
+                        // an action's owner may be a person, so only registered names count
                         ground.actions().stream()
                                 .map(OwnedAction::owner)
                                 .filter(it -> registered.containsKey(spellings.key(it))))

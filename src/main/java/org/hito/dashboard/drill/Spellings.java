@@ -8,21 +8,21 @@ import org.hito.organisation.register.ClusterActor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seats, contributions and projects name an institution in words; this tells which words mean the same one.
+ * Decides which names refer to the same institution. Seats, contributions and projects store that name as free text.
  *
- * @param firms of the cluster, by all names that they had
- * @param today names of all actors by the plain spelling of each earlier one
+ * @param firms the cluster's firms, by all their current and former names
+ * @param today the current name of each participant, by each normalised former name
  */
 record Spellings(KnownFirms firms, Map<String, String> today) {
 
-    /** The same for all names of an institution. */
+    /** Returns a key that is equal for all names of one institution. */
     String key(String name) {
         return firms.named(name)
                 .map(UUID::toString)
                 .orElseGet(() -> firms.key(today.getOrDefault(ClusterActor.normalised(name), name)));
     }
 
-    /** The seat of a firm stays its own when the firm is called otherwise. */
+    /** A firm's seat keeps its key when the firm is renamed. */
     String key(Seat seat) {
         @Nullable UUID firm = seat.firm() == null ? null : firms.byId().get(seat.firm());
         return firm == null ? key(seat.institution()) : firm.toString();

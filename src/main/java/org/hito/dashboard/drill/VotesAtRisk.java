@@ -10,7 +10,7 @@ import org.hito.council.rule.Tally;
 import org.hito.dashboard.drill.Drill.VoteAtRisk;
 import org.springframework.stereotype.Component;
 
-/** Open votes that would miss a seat, beside those that fell silent before. */
+/** Finds the open votes that would lose a voter through the departure, in addition to the seats that already cannot vote. */
 @Component
 class VotesAtRisk {
 
@@ -20,7 +20,7 @@ class VotesAtRisk {
         this.titles = titles;
     }
 
-    /** @param leaving tells an institution by its name */
+    /** @param leaving tests whether a name is that of the departing institution */
     List<VoteAtRisk> of(List<Round> open, Predicate<String> leaving) {
         return open.stream()
                 .map(it -> vote(it, leaving))

@@ -1,4 +1,4 @@
-/** What an initiative would lose if an institution left, told before it happens. Nothing here writes. */
+/** Simulates what an initiative would lose if an institution left it (the "drill"). Read-only. */
 @NullMarked
 package org.hito.dashboard.drill;
 

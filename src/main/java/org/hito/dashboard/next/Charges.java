@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Nothing waits for nobody: what is open without a task is given to whoever can move it. If it is left, the next one up has it
- * as well.
+ * Assigns each open item that has no task to the people who can act on it. If they do not act in time, it is also assigned
+ * to the next level up.
  */
 @Component
 public class Charges {
 
-    /** Ours: working days that each one up has before the next is told. */
+    /** Hito's own choice: the working days that each level has before the next is notified. */
     private static final int PATIENCE = 5;
 
     private static final Set<TeamRole> ANSWERING = Set.of(TeamRole.DIRECTOR, TeamRole.SECRETARY);
@@ -47,7 +47,7 @@ public class Charges {
         EXTERNAL_SYSTEM
     }
 
-    /** @param until day on which the next one up is told, or null where there is none */
+    /** @param until the date on which the next level is notified, or null if there is none */
     public record Charge(Left left, Rung rung, Set<UUID> people, @Nullable LocalDate until) {}
 
     private final OpenWithoutTask open;
@@ -72,7 +72,7 @@ public class Charges {
         this.calendar = calendar;
     }
 
-    /** By when somebody who was notified at this moment has to act. */
+    /** Returns the deadline for a person who was notified at the given time. */
     public Instant deadline(Instant notified) {
         return days.endOfWorkingDay(PATIENCE, notified);
     }
@@ -81,7 +81,7 @@ public class Charges {
         return charges(open.all()).toList();
     }
 
-    /** What is the acting person's to move. */
+    /** Returns the items assigned to the current user. */
     List<Charge> mine() {
         PersonView person = people.current();
         Set<UUID> chaired = bodies.chairedBy(person.id());
@@ -97,12 +97,12 @@ public class Charges {
                 .toList();
     }
 
-    /** Of these initiatives. */
+    /** Returns the escalations of the given initiatives. */
     public List<Charge> in(Collection<UUID> initiatives) {
         return charges(open.in(initiatives)).toList();
     }
 
-    /** Of one initiative, each thing with those who have it first. */
+    /** Returns each item of one initiative with its first level only. */
     List<Charge> in(UUID initiative) {
         List<Left> left = open.in(List.of(initiative));
         Map<UUID, List<Team.Member>> teams = teams(left);
@@ -133,7 +133,7 @@ public class Charges {
         List<Team.Member> members = initiative == null ? List.of() : teams.getOrDefault(initiative, List.of());
         for (Rung rung : ladder(left.kind())) {
             Set<UUID> holders = holders(rung, left, members);
-            // Where a place is vacant the next one up has it at once.
+            // A vacant level is skipped at once.
             if (!holders.isEmpty() && !calendar.dayOf(told).isAfter(calendar.today())) {
                 told = deadline(told);
                 charges.add(new Charge(left, rung, holders, rung == Rung.ADMINISTRATOR ? null : calendar.dayOf(told)));

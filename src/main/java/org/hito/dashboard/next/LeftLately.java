@@ -12,14 +12,14 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.event.TransactionalEventListener;
 
 /**
- * What was left open a short while ago, where there are many initiatives: whoever opens a page there does not wait until all of them
- * are looked through. What is new among it is told a minute later, after days in which nobody moved it; what is no longer left has to
- * be taken out by whoever asks.
+ * Caches the open items without a task for one minute if there are many initiatives, so that pages do not wait for a full
+ * scan. A new item appears up to a minute late, which is harmless as it has been idle for days. Callers must filter out
+ * items that are no longer open.
  */
 @Component
 class LeftLately {
 
-    /** Ours: with fewer initiatives all are looked through in less time than a page takes. */
+    /** Hito's own choice: with fewer initiatives, a full scan is faster than rendering a page. */
     private static final int MANY = 300;
 
     private static final long FRESH = Duration.ofMinutes(1).toNanos();
@@ -33,7 +33,10 @@ class LeftLately {
         this.jdbc = jdbc;
     }
 
-    /** Whether there are so many initiatives. While the past is read nothing is kept: each moment has its own. */
+    /**
+     * Whether there are enough initiatives to use the cache. It is never used for an as-of date, because each date has its
+     * own result.
+     */
     boolean holds() {
         return PastMoment.read() == null
                 && jdbc.sql("SELECT count(*) > :many FROM (SELECT 1 FROM initiative_view LIMIT :many + 1) counted")
@@ -42,7 +45,7 @@ class LeftLately {
                         .single();
     }
 
-    /** Others wait for the one who looks through all of them, and have the same. */
+    /** Concurrent callers wait for a single scan and share its result. */
     synchronized List<Left> of(Supplier<List<Left>> all) {
         Found before = found;
         if (before == null || System.nanoTime() - before.at > FRESH) {

@@ -15,7 +15,10 @@ import org.hito.workflow.task.AwaitedAct;
 import org.hito.workflow.task.AwaitedActs;
 import org.springframework.stereotype.Component;
 
-/** Says to the acting person which open things without a task are theirs to move, since when and until when. */
+/**
+ * Lists the open items without a task that are assigned to the current user as pending actions, with their start dates and
+ * deadlines.
+ */
 @Component
 class LeftOpen implements AwaitedActs {
 
@@ -46,7 +49,7 @@ class LeftOpen implements AwaitedActs {
         args.put("since", calendar.dayOf(left.since()).toString());
         args.put("until", charge.until() == null ? "" : charge.until().toString());
         if (charge.rung() == Rung.ADMINISTRATOR) {
-            // Who administers sees neither matters nor projects, but can see to it that somebody is there for them.
+            // Administrators see neither matters nor projects, but they can make sure that a person is responsible.
             args.put("title", left.body() == null ? "" : bodies.get(left.body()).name());
             return new AwaitedAct(
                     "portfolio.left." + (left.body() == null ? "ADMINISTRATOR" : "ADMINISTRATOR.body"),

@@ -29,7 +29,7 @@ import org.hito.workflow.task.TaskThings.Thing;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What is to be done next and who has it. */
+/** Finds the next steps of an initiative or project and who is responsible for them. */
 @Component
 public class NextSteps {
 
@@ -38,12 +38,12 @@ public class NextSteps {
     /**
      * Work that is open now.
      *
-     * @param about what it is about, where the page does not tell; empty otherwise
-     * @param who names of those who have taken it or, where nobody has, can do it
-     * @param waiting how many tasks it stands for: ballots of a round are one step
-     * @param since when it began to wait
-     * @param path of the task if the reader may do it, of the round for ballots, or null
-     * @param task null if it is open without one
+     * @param about its subject; empty if the page already shows it
+     * @param who the names of the assignees or, if it is unclaimed, of those who can do it
+     * @param waiting the number of tasks that it represents; the ballots of a round are one step
+     * @param since when it became open
+     * @param path the task's page if the user may do it, the round's page for ballots, or null
+     * @param task null if it is open without a task
      */
     public record NextStep(
             String name,
@@ -90,7 +90,7 @@ public class NextSteps {
         this.labels = labels;
     }
 
-    /** @param rounds of the initiative, for those steps that are ballots */
+    /** @param rounds the initiative's rounds, for the steps that are ballots */
     public List<NextStep> of(UUID initiative, List<Round> rounds) {
         return Stream.concat(
                         of(initiative, rounds, row -> true, Thing::saidInInitiative).stream(),
@@ -98,7 +98,7 @@ public class NextSteps {
                 .toList();
     }
 
-    /** What has no task, and who is to move it all the same. */
+    /** Returns the open items that have no task, with the people responsible. */
     private List<NextStep> left(UUID initiative, Predicate<OpenWithoutTask.Left> asked) {
         UUID reader = people.current().id();
         return charges.in(initiative).stream()
@@ -120,7 +120,7 @@ public class NextSteps {
                 .toList();
     }
 
-    /** The same of one project of the initiative. */
+    /** Returns the next steps of one project of the initiative. */
     public List<NextStep> ofProject(UUID initiative, UUID project) {
         List<NextStep> steps = of(
                 initiative,

@@ -17,8 +17,8 @@ import org.springframework.jdbc.core.simple.JdbcClient.StatementSpec;
 import org.springframework.stereotype.Component;
 
 /**
- * Open things for which nobody has a task and no day is set on which they go on by themselves. It reads the tables of several
- * modules, because what is looked for is what each of them leaves to another.
+ * Finds open items for which nobody has a task and no date is set on which they continue automatically. Reads the tables of
+ * several modules, because such items arise where one module hands over to another.
  */
 @Component
 public class OpenWithoutTask {
@@ -33,10 +33,10 @@ public class OpenWithoutTask {
     }
 
     /**
-     * @param id of the last round of a matter, else of the thing itself
-     * @param body that has to decide, or null
-     * @param since when it was left where it is
-     * @param noQuorum a session took the matter up and had no quorum for it; nobody put it off
+     * @param id for a matter, the id of its last round; otherwise the item's own id
+     * @param body the body that has to decide, or null
+     * @param since when the item became idle
+     * @param noQuorum whether a session took up the matter but had no quorum, as opposed to adjourning it
      * @param definition with {@code element}, the step that waits for an external system
      */
     public record Left(
@@ -58,7 +58,7 @@ public class OpenWithoutTask {
             WHERE r.status = 'HELD' AND NOT EXISTS (SELECT 1 FROM council_round_view l WHERE l.item = r.item AND l.number > r.number)
             """;
 
-    /** A matter on the agenda of a session waits for that day; whatever is on hold waits for its initiative. */
+    /** Excludes matters on a session's agenda, which wait for that session, and items whose initiative is on hold. */
     private static final String BESIDE_HELD =
             """
             task AS NOT MATERIALIZED (SELECT business_key, initiative, project FROM inbox_task_view WHERE state = 'OPEN'),
@@ -84,7 +84,7 @@ public class OpenWithoutTask {
               AND NOT EXISTS (SELECT 1 FROM engine_external_task_view x WHERE x.business_key = f.id::text)
             """;
 
-    /** These are nobody's to move: administrators get an incident if one takes too long. */
+    /** No user is responsible for these steps. Administrators get an incident if one takes too long. */
     private static final String EXTERNAL_STEPS =
             """
             SELECT 'EXTERNAL', coalesce(p.id, n.id), coalesce(p.name, ''), NULL, n.id, x.since, false, x.definition, x.element
@@ -96,8 +96,8 @@ public class OpenWithoutTask {
     private static final String LEFT = "WITH held AS NOT MATERIALIZED (" + HELD + "), " + BESIDE_HELD;
 
     /**
-     * Planning takes longer than answering: what is held is gathered once for its three uses, and how many initiatives they are is hidden
-     * in a subquery, so that PostgreSQL keeps its plan.
+     * Planning this query takes longer than running it. The adjourned matters are materialised once for their three uses,
+     * and a subquery hides the number of initiatives so that PostgreSQL reuses its plan.
      */
     private static final String OF_INITIATIVES =
             "WITH held AS MATERIALIZED (%1$s AND i.initiative = %3$s), %2$s AND f.initiative = %3$s UNION ALL %4$s AND n.id = %3$s"
@@ -111,7 +111,7 @@ public class OpenWithoutTask {
 
     private static final String LONGEST_FIRST = " ORDER BY since, id";
 
-    /** Ours: more than anybody has at a time; the others follow once these are moved. */
+    /** Hito's own choice: more than a person normally has at once. Further items appear as these are resolved. */
     private static final int MOST = 50;
 
     private final JdbcClient jdbc;
@@ -126,7 +126,7 @@ public class OpenWithoutTask {
         this.calendar = calendar;
     }
 
-    /** Longest left first. */
+    /** Returns all items, oldest first. */
     List<Left> all() {
         return read(jdbc.sql(LEFT + LONGEST_FIRST));
     }
@@ -135,7 +135,7 @@ public class OpenWithoutTask {
         return read(jdbc.sql(OF_INITIATIVES + LONGEST_FIRST).param("initiatives", initiatives.toArray(UUID[]::new)));
     }
 
-    /** The first of those that may be a person's to move, for the bodies that this person chairs or a part in the initiative. */
+    /** Returns the oldest items that a person may be responsible for, as the chair of a body or as a team member. */
     List<Left> of(UUID person, Collection<UUID> chaired) {
         return lately.holds()
                 ? still(of(person, chaired, lately.of(this::all)))
@@ -170,7 +170,7 @@ public class OpenWithoutTask {
         return id != null && ids.contains(id);
     }
 
-    /** The first of all, for whoever sees to it that somebody is there for them. */
+    /** Returns the oldest items overall, for administrators, who make sure that each has a person responsible. */
     List<Left> first() {
         return lately.holds()
                 ? still(lately.of(this::all).stream().limit(MOST).toList())

@@ -1,4 +1,4 @@
-/** What comes next in an initiative and who can do it, also where no task waits for it. */
+/** The next steps of an initiative and who can do them, including open items that have no task. */
 @NamedInterface("next")
 @NullMarked
 package org.hito.dashboard.next;

@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.hito.identity.People;
 import org.springframework.stereotype.Component;
 
-/** How far the report is that somebody waits for: of each person the last one that was asked for. */
+/** Tracks the progress of the report that each user requested last. */
 @Component
 public class ReportProgress {
 
@@ -31,7 +31,7 @@ public class ReportProgress {
         percents.put(people.current().id(), percent);
     }
 
-    /** Where another copy of Hito makes it, nothing is known of it here. */
+    /** Knows only the reports that this instance generates. */
     public int percent() {
         return percents.getOrDefault(people.current().id(), 0);
     }

@@ -1,4 +1,4 @@
-/** The report on several initiatives for a steering committee: as a paper to read, and as a workbook to reckon with. */
+/** The report on several initiatives for a steering committee, as a PDF and as a workbook. */
 @NullMarked
 package org.hito.dashboard.report;
 

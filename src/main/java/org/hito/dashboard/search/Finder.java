@@ -21,7 +21,7 @@ import org.hito.platform.PlainName;
 import org.hito.platform.SearchWords;
 import org.springframework.stereotype.Component;
 
-/** Looks for initiatives, actors and decisions by name or reference, among those that the acting person sees. */
+/** Searches the initiatives, participants and decisions that the current user may see, by name or reference. */
 @Component
 public class Finder {
 
@@ -93,13 +93,16 @@ public class Finder {
         return merged.values().stream().limit(limit).toList();
     }
 
-    /** Those whose name begins with the text first: where thousands hold a word, the wanted one would be far behind. */
+    /**
+     * Lists names that start with the text first. Otherwise the wanted initiative could be lost among thousands that contain
+     * the word.
+     */
     private List<InitiativeList.Row> initiatives(String text, int limit) {
         InitiativeList.Filter filter = new InitiativeList.Filter(null, null, text, false, false);
         String begin = PlainName.of(text);
         Predicate<InitiativeList.Row> begins = it -> PlainName.of(it.name()).startsWith(begin);
         List<InitiativeList.Row> first = list.page(filter, null, limit).items();
-        // the list goes by name, and from the text on come those that begin with it
+        // the list is sorted by name, so a cursor at the text finds the names that start with it
         String there =
                 Cursor.of(text.strip().toLowerCase(Locale.ROOT), new UUID(0, 0)).encoded();
         List<InitiativeList.Row> further = first.size() < limit

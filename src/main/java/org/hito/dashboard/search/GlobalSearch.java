@@ -50,7 +50,7 @@ public class GlobalSearch {
     }
 
     /**
-     * @param found the initiatives, actors and decisions that match without a correction; they are in the groups too
+     * @param found the initiatives, participants and decisions that match without a correction; they are in the groups too
      * @param corrected the search that produced the groups, if nothing matched the typed one
      */
     public record Results(Finder.Found found, List<Group> groups, @Nullable String corrected) {}

@@ -94,7 +94,7 @@ class HomePage {
         return new HomeSummary(rows.of(initiatives), achievements.lastTwelveMonths(reported), results.of(initiatives));
     }
 
-    /** The delay of an initiative is shown with its status; the notice stays in the inbox. */
+    /** The delay of an initiative is shown with its status; the notification stays in the task list. */
     private static boolean saidAbove(Notices.Notice notice, List<InitiativeRows.Line> shown) {
         return notice.event().equals(DELAY)
                 && shown.stream().anyMatch(it -> it.row().id().equals(notice.initiative()));

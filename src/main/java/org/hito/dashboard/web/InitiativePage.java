@@ -18,7 +18,7 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 
-/** Where an initiative is, what is next, who has it and what was decided; and the rounds about it. */
+/** The overview page of an initiative (status, next steps, assignees and decisions) and the page of its council rounds. */
 @Controller
 class InitiativePage {
 

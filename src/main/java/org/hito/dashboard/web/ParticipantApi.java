@@ -36,15 +36,15 @@ import org.springframework.web.bind.annotation.RestController;
 @ApiTag(ApiSubject.ORGANISATIONS)
 class ParticipantApi {
 
-    /** The register as data. */
+    /** The list of participants as JSON. */
     record Register(List<Item> items, Kinds kinds) {}
 
-    /** @param missing groups that the method asks for and nobody belongs to */
+    /** @param missing the groups that the method requires and that have no participant */
     record Kinds(boolean complete, List<KindGroup> missing) {}
 
     /**
-     * @param organisation its id in the register of the community
-     * @param reasons codes of the rules that speak against a firm, or of what is missing
+     * @param organisation its id in the community's directory
+     * @param reasons the codes of the rules that a firm fails, or of the missing data
      */
     record Item(
             ClusterActor actor,
@@ -54,7 +54,7 @@ class ParticipantApi {
             Standing standing,
             List<String> reasons) {}
 
-    /** A contribution in short; {@code /api/contributions} tells all of it. */
+    /** A summary of a contribution. {@code /api/contributions} returns the details. */
     @Schema(name = "ContributionGiven")
     record Given(
             UUID id,
@@ -114,7 +114,7 @@ class ParticipantApi {
                 new Kinds(verdict.met(), verdict.missing()));
     }
 
-    /** Contributions that the reader may know of, by the organisation that gives them. */
+    /** Groups the contributions that the user may see by contributing organisation. */
     private Map<UUID, List<Given>> given(Initiative initiative) {
         return contributions.of(initiative).stream()
                 .collect(Collectors.groupingBy(

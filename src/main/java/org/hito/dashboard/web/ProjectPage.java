@@ -31,7 +31,7 @@ import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** A project at a glance: before which gate it stands, who has what is next, its money and what was decided; its history and diagrams. */
+/** The pages of a project: the overview (next gate, next steps, money and decisions), the history and the diagrams. */
 @Controller
 @RequestMapping("/projects/{id}")
 class ProjectPage {
@@ -107,7 +107,7 @@ class ProjectPage {
         return "portfolio/project-diagram";
     }
 
-    /** The panel beside the picture, or a page of its own without script. */
+    /** Renders the panel beside the diagram, or a full page if JavaScript is off. */
     @GetMapping("/diagram/{process}/steps/{element}")
     String step(
             @PathVariable String id,
@@ -122,7 +122,7 @@ class ProjectPage {
         return fragment == null ? "portfolio/step" : "portfolio/step :: panel(step=${step}, level=2)";
     }
 
-    /** Names of the files that stand behind them, by id. */
+    /** Returns the names of the expenses' evidence files, by id. */
     private Map<String, String> receipts(Project project, List<Spending> spent) {
         return documents
                 .views(

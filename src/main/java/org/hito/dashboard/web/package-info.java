@@ -1,3 +1,3 @@
-/** Pages and REST endpoints that show what has been done and where it stands. None of them changes anything. */
+/** Read-only pages and REST endpoints that show history and current status. */
 @org.jspecify.annotations.NullMarked
 package org.hito.dashboard.web;

@@ -16,17 +16,17 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The calendar's entries as data. */
+/** The REST endpoint for calendar entries. */
 @RestController
 @RequestMapping("/api/calendar")
 class CalendarApi {
 
-    /** More would be a copy of everything. */
+    /** The longest range allowed. A longer one would amount to a full export. */
     private static final int YEARS = 2;
 
     /**
-     * @param at when it begins, or by when it is done; null where the day is all
-     * @param path of its page
+     * @param at the start time or deadline; null for an all-day entry
+     * @param path the page that the entry links to
      * @param type the exact kind, such as ACTION or PLEDGE; more values may be added
      */
     record DatedJson(

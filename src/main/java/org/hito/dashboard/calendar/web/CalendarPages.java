@@ -20,17 +20,17 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** The calendar, month by month, and the address at which a phone reads it. */
+/** The monthly calendar page, which also offers the user's calendar feed. */
 @Controller
 @RequestMapping("/calendar")
 class CalendarPages {
 
     private static final int LAST_YEAR = 9998;
 
-    /** Ours: how much a list tells of each day before it leads to the whole day. */
+    /** Hito's own choice: the number of entries shown per day before a link to the whole day. */
     private static final int MOST = 10;
 
-    /** Ours: how much of a day stands on one page. */
+    /** Hito's own choice: the page size for the entries of one day. */
     private static final int OF_DAY = 200;
 
     /** Overdue items above the current month, until the user asks for all. */
@@ -49,8 +49,8 @@ class CalendarPages {
     }
 
     /**
-     * @param day the only one that is told of, then whole
-     * @param after how many things of that day were seen before
+     * @param day if given, only this day is shown, with all its entries
+     * @param after the number of that day's entries to skip
      */
     @GetMapping
     String month(
@@ -67,7 +67,7 @@ class CalendarPages {
         }
         int seen = day == null ? 0 : Math.max(0, after);
         int most = day == null ? MOST : OF_DAY;
-        // one more tells that there is more
+        // load one extra entry to detect a next page
         List<Dated> found = days.between(
                 day == null ? Month.first(shown) : day, day == null ? Month.last(shown) : day, seen + most + 1);
         model.addAttribute(

@@ -18,16 +18,16 @@ import org.hito.dashboard.calendar.Dated;
 /**
  * A month as whole weeks from Monday to Sunday.
  *
- * @param weekdays their short names
- * @param days those of the month that hold anything, for a list
+ * @param weekdays the short names of the weekdays
+ * @param days the days of the month that have entries, for the list view
  */
 record Month(YearMonth month, List<String> weekdays, List<List<Day>> weeks, List<Day> days) {
 
     private static final int WEEK = 7;
 
     /**
-     * @param inside it belongs to the month and not to its neighbours
-     * @param free nobody works
+     * @param inside whether the day belongs to this month and not to an adjacent one
+     * @param free whether it is a non-working day
      */
     record Day(LocalDate date, boolean inside, boolean today, boolean free, List<Dated> items) {}
 

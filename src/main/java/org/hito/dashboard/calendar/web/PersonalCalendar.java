@@ -16,7 +16,10 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 
-/** What a phone reads at the secret address of its owner: their days and nothing else. For any other address there is nothing. */
+/**
+ * Serves a user's iCalendar feed at its secret URL, which gives access to nothing else. An unknown secret is answered with
+ * "not found".
+ */
 @RestController
 class PersonalCalendar {
 

@@ -1,3 +1,3 @@
-/** The calendar as a page, as data, and as a file that a phone reads again and again. */
+/** The calendar page, its REST endpoint and the iCalendar feed. */
 @org.jspecify.annotations.NullMarked
 package org.hito.dashboard.calendar.web;

@@ -18,14 +18,14 @@ import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** Which initiatives are late and by how much, when their milestones are to be expected, and what waits for whom. */
+/** The timeline page: each initiative's delay, forecast milestone dates and pending work. */
 @Controller
 class CockpitPage {
 
-    /** Lines of the table that are not folded. */
+    /** The number of table rows that are not collapsed. */
     private static final int OPEN = 12;
 
-    /** Things that wait which a line tells; it counts the others. */
+    /** The number of pending items listed per row. The rest are only counted. */
     private static final int WAITING = 3;
 
     private static final Comparator<Line> LATEST_FIRST = Comparator.comparingInt(Line::lateBy)

@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What is ready for the next council and what lacks what, as data. */
+/** The REST endpoint that lists the matters ready for each council's next session, and what the others still lack. */
 @RestController
 class CouncilAheadApi {
 
     /**
-     * @param item which {@code POST /api/items/{id}/propose} takes
-     * @param proposedBy who wants it on the next agenda, or null
-     * @param may what the reader may do now: propose, withdraw
+     * @param item the id for {@code POST /api/items/{id}/propose}
+     * @param proposedBy who proposed it for the next agenda, or null
+     * @param may the actions now open to the user: propose, withdraw
      */
     record MatterJson(
             UUID item,
@@ -33,17 +33,17 @@ class CouncilAheadApi {
             @Nullable String proposedBy,
             List<String> may) {}
 
-    /** @param papers that the step asks for */
+    /** @param papers the documents that the step requires */
     record LackJson(String what, List<String> papers) {}
 
-    /** @param lacks nothing where it only has to be put before the council */
+    /** @param lacks the missing steps; empty if the matter only has to be submitted */
     record ComingJson(
             Coming.Kind kind, String name, NamedJson initiative, @Nullable LocalDate due, List<LackJson> lacks) {}
 
     /**
-     * @param next when it meets, or null while it is called to no session
-     * @param agenda matters that stand on the agenda of that session
-     * @param waiting matters that may be put there
+     * @param next the time of the next session, or null if none is convened
+     * @param agenda the matters on that session's agenda
+     * @param waiting the matters that could be added to the agenda
      */
     record CouncilAheadJson(
             UUID id,

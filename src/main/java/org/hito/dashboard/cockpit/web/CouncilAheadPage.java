@@ -9,7 +9,10 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** What is ready for the next council, with one click to propose it for the agenda, and what lacks what. */
+/**
+ * The page that lists the matters ready for each council's next session, with a button to propose them for the agenda, and
+ * what the others still lack.
+ */
 @Controller
 @RequestMapping("/cockpit/council")
 class CouncilAheadPage {

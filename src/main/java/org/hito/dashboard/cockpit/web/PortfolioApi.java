@@ -23,7 +23,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** The initiatives of the acting person side by side, as data. */
+/** The REST endpoint for the timeline of the current user's initiatives. */
 @RestController
 class PortfolioApi {
 
@@ -31,11 +31,11 @@ class PortfolioApi {
     record NamedJson(UUID id, String name) {}
 
     /**
-     * @param expected null once it is reached, and where nobody can say
+     * @param expected null if the milestone is reached or cannot be forecast
      * @param decided null until a council has approved it
-     * @param firstPlanned day of the first plan
-     * @param movedBy working days from there to the planned day; below zero where it was brought forward
-     * @param broughtIn whether it was decided before the initiative came here
+     * @param firstPlanned the date in the original plan
+     * @param movedBy working days from the original to the current planned date; negative if it was brought forward
+     * @param broughtIn whether it was decided before the initiative was imported
      */
     record StationJson(
             Phase phase,
@@ -47,17 +47,17 @@ class PortfolioApi {
             boolean broughtIn) {}
 
     /**
-     * @param who names of those who can move it
-     * @param due until when, or null where no day is set
+     * @param who the names of those who can do it
+     * @param due the deadline, or null
      */
     record WaitingJson(String what, List<String> who, Instant since, @Nullable Instant due) {}
 
-    /** @param next when it meets, or null while it is called to no session */
+    /** @param next the time of the next session, or null if none is convened */
     record CouncilJson(UUID id, String name, @Nullable Instant next) {}
 
     /**
-     * @param lateBy working days; 0 where it is not late
-     * @param council that decides, or null
+     * @param lateBy the delay in working days; 0 if it is not late
+     * @param council the deciding council, or null
      */
     record PortfolioJson(
             NamedJson initiative,

@@ -8,25 +8,25 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 
-/** Places days from left to right between the first and the last that a picture shows. */
+/** Maps dates to horizontal positions in the timeline chart. */
 final class TimeAxis {
 
     private static final int MOST_TICKS = 10;
     private static final List<Integer> STEPS = List.of(1, 2, 3, 6, 12, 24, 60);
 
-    /** Per cent of the width from which on the name of a month would leave a phone's picture. */
+    /** The position, in per cent of the width, beyond which a month label would overflow the chart on a phone. */
     private static final int LAST_NAME = 86;
 
     /**
-     * @param at per cent of the width
-     * @param named whether there is room for its name
+     * @param at the position in per cent of the width
+     * @param named whether there is room for the label
      */
     record Tick(String at, LocalDate month, boolean named) {}
 
     private final LocalDate first;
     private final LocalDate last;
 
-    /** @param days that are to be seen; none is a picture of today */
+    /** @param days the dates that must be visible; if empty, the chart shows today */
     TimeAxis(Collection<LocalDate> days, LocalDate today) {
         List<LocalDate> all = new ArrayList<>(days);
         all.add(today);
@@ -34,7 +34,7 @@ final class TimeAxis {
         this.last = Collections.max(all).plusMonths(2).withDayOfMonth(1);
     }
 
-    /** Per cent of the width, as SVG takes it. */
+    /** Returns the position as an SVG percentage of the width. */
     String at(LocalDate day) {
         return perCent(Math.min(100, share(first, day)));
     }
@@ -51,7 +51,7 @@ final class TimeAxis {
         return BigDecimal.valueOf(Math.round(Math.max(0, share) * 100), 2) + "%";
     }
 
-    /** Months that are named below the picture: as many as there is room for. */
+    /** Returns the month labels below the chart, as many as fit. */
     List<Tick> ticks() {
         long months = ChronoUnit.MONTHS.between(first, last);
         int step = STEPS.stream()

@@ -14,32 +14,32 @@ import org.hito.platform.CommunityCalendar;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of an initiative as it is drawn. It is public, as templates compile only what they ask of public types.
+ * The bar of one initiative in the timeline chart. Public, because template expressions compile only against public types.
  *
- * @param line what is drawn
+ * @param line the initiative's data
  * @param legs its phases
- * @param operating from the launch to today, or null where it does not operate
+ * @param operating the span from the launch to today, or null if it is not operating
  */
 public record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
 
     public record Stretch(String from, String width) {}
 
     /**
-     * A phase from its beginning to its milestone, places in per cent of the width.
+     * A phase from its start to its milestone. Positions are in per cent of the width.
      *
-     * @param end place of the milestone, or null while it has no day
-     * @param planned place of the planned day, while the milestone is ahead
+     * @param end the milestone's position, or null if it has no date
+     * @param planned the position of the planned date, until the milestone is reached
      * @param look {@code done}, {@code now} or {@code next}
      */
     public record Leg(
             Phase phase, String from, String width, @Nullable String end, @Nullable String planned, String look) {}
 
-    /** Places of the milestones that are still planned. */
+    /** Returns the planned positions of the milestones not yet reached. */
     public List<String> planned() {
         return legs.stream().map(Leg::planned).filter(Objects::nonNull).toList();
     }
 
-    /** That of the running phase, or null where none runs. */
+    /** Returns the forecast for the current phase, or null if no phase is running. */
     public @Nullable Station ahead() {
         return line.stations().stream()
                 .filter(it -> it.milestone().phase() == line.initiative().phase())
@@ -47,7 +47,7 @@ public record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
                 .orElse(null);
     }
 
-    /** All days that the picture has to hold. */
+    /** Returns all dates that the chart must cover. */
     static Collection<LocalDate> days(List<Line> lines, CommunityCalendar calendar) {
         return lines.stream()
                 .flatMap(line -> Stream.concat(
@@ -66,7 +66,7 @@ public record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
             Phase phase = it.milestone().phase();
             boolean running = phase == line.initiative().phase();
             LocalDate end = end(it);
-            // without a day a phase is drawn as far as it has come
+            // a phase without an end date is drawn only as far as it has progressed
             LocalDate to = later(from, end != null ? end : running ? calendar.today() : from);
             legs.add(new Leg(
                     phase,
@@ -83,7 +83,7 @@ public record Way(Line line, List<Leg> legs, @Nullable Stretch operating) {
         return new Way(line, legs, operates ? new Stretch(axis.at(from), axis.width(from, calendar.today())) : null);
     }
 
-    /** The day of its registration, or of the first milestone where it lived before. */
+    /** Returns the registration date, or the date of the first milestone if that is earlier. */
     private static LocalDate begins(Line line, CommunityCalendar calendar) {
         LocalDate registered = calendar.dayOf(line.initiative().registeredAt());
         LocalDate first = line.stations().get(0).reached();

@@ -1,3 +1,3 @@
-/** The cockpit as a page and as data. */
+/** The pages and REST endpoints of the timeline. */
 @org.jspecify.annotations.NullMarked
 package org.hito.dashboard.cockpit.web;

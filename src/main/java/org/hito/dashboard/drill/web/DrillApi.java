@@ -9,7 +9,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What an initiative loses if an institution leaves, for programs. */
+/** The REST endpoint that simulates an institution's departure from an initiative. */
 @RestController
 class DrillApi {
 

@@ -10,7 +10,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 
-/** What if that institution leaves? */
+/** The page that simulates an institution's departure from an initiative. */
 @Controller
 class DrillPages {
 

@@ -1,4 +1,4 @@
-/** The drill as a page and for programs. */
+/** The page and the REST endpoint of the departure simulation. */
 @NullMarked
 package org.hito.dashboard.drill.web;
 

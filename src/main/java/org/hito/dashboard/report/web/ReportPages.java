@@ -10,11 +10,11 @@ import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
 
-/** Leads to the report at once where it is short, and else by a page that tells how far it is. */
+/** Redirects straight to the download of a short report. For a long one, shows a progress page first. */
 @Controller
 class ReportPages {
 
-    /** So many are written before anybody wonders. */
+    /** A report on up to this many initiatives is fast enough to need no progress page. */
     private static final int FEW = 30;
 
     private final InitiativeList initiatives;
@@ -25,7 +25,7 @@ class ReportPages {
         this.progress = progress;
     }
 
-    /** Takes what {@link ReportDownload} takes, and hands it on as it came. */
+    /** Accepts the parameters of {@link ReportDownload} and passes them on unchanged. */
     @GetMapping("/cockpit/report/making")
     String make(
             InitiativeFilterParams filterParams,
@@ -41,7 +41,7 @@ class ReportPages {
             return "report/making";
         }
         progress.begin();
-        // the browser stays on the page until the file comes, and after it
+        // the browser stays on this page during and after the download
         response.setHeader("Refresh", "0; url=" + report);
         return progress(model);
     }

@@ -17,7 +17,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 
-/** Search over everything that the reader sees. */
+/** The page and the REST endpoint for searching everything that the current user may read. */
 @Controller
 class SearchPage {
 
@@ -27,7 +27,7 @@ class SearchPage {
     @Schema(name = "FoundActor")
     record ActorJson(String name, InitiativeJson initiative) {}
 
-    /** @param chosen names of what an election came to, or null */
+    /** @param chosen the names of an election's winning options, or null */
     record DecisionJson(
             UUID round, String title, RoundStatus status, @Nullable Outcome outcome, @Nullable List<String> chosen) {}
 
