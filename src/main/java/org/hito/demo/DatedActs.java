@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Acts that have their days, one after the other; those of a day in the order in which the story tells them. */
+/** A demo storyline of dated actions. Actions on the same day run in the order in which the story lists them. */
 class DatedActs implements Way {
 
     private final DemoActs acts;

@@ -17,7 +17,10 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
 
-/** The register of organisations: those that initiatives name are completed, others are brought by one file, as a chamber would. */
+/**
+ * Fills the demo's directory of organisations: completes those that initiatives name, and imports the rest from a file, as a
+ * chamber would.
+ */
 @Component
 @Profile("demo")
 class DemoActors {
@@ -46,7 +49,7 @@ class DemoActors {
         this.runner = runner;
     }
 
-    /** In the name of whoever acts. */
+    /** Imports the file as the current user. */
     void bring() {
         ActorImport read = importer.read(new UploadedFile(FILE, content()), Answers.NONE, null, null);
         if (read.bad() > 0) {
@@ -58,7 +61,7 @@ class DemoActors {
                 new ConfirmImport.SentConfirmation(false, null, null, null, null, null));
     }
 
-    /** Phase I does not ask of its firms whether they are constituted; whoever keeps the register finds out. */
+    /** Records whether each firm is legally constituted, which phase I does not ask. */
     void complete(String by) {
         acts.run(by, () -> organisations.firms().stream()
                 .map(it -> organisations.get(UUID.fromString(it.value())))

@@ -31,7 +31,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Lets people of the demonstration act, one after the other, by the same use cases as everybody. */
+/** Runs the demo's actions one by one as its users, through the normal use cases, and moves the clock to each action's time. */
 @Component
 @Profile("demo")
 class DemoActs {
@@ -44,7 +44,7 @@ class DemoActs {
     private static final Duration BETWEEN_ACTS = Duration.ofMinutes(7);
     private static final Duration A_MOMENT = Duration.ofMinutes(1);
 
-    /** In an answer: a word of the row that it is an answer to. */
+    /** The key, in an answer, of a word that identifies the row being answered. */
     private static final String TO = "answersTo";
 
     private final MovableClock clock;
@@ -84,33 +84,33 @@ class DemoActs {
         this.zone = zone;
     }
 
-    /** An hour of that day, which the same story always gives. */
+    /** Returns a deterministic time within that day's working hours. */
     Instant on(LocalDate day, String who) {
         int second = Math.floorMod((who + day).hashCode(), SECONDS_A_DAY_OF_WORK);
         return day.atTime(WORK_BEGINS, 0).plusSeconds(second).atZone(zone).toInstant();
     }
 
-    /** What happens now comes after that moment. */
+    /** Makes all further actions happen after the given moment. */
     void goOnAfter(Instant moment) {
         last = moment;
     }
 
-    /** What is due at that moment is next, or a little later where something else has just been done. */
+    /** Schedules the next action at the given moment, or just after the previous action if that is later. */
     void goOn(Instant due) {
         next = due.isAfter(last) ? due : last.plus(BETWEEN_ACTS);
     }
 
-    /** The day on which things happen now. */
+    /** Returns the current date in the story. */
     LocalDate today() {
         return LocalDate.ofInstant(next, zone);
     }
 
-    /** When somebody has last done something. */
+    /** Returns the time of the last action. */
     Instant last() {
         return last;
     }
 
-    /** Runs something in the name of a person. */
+    /** Runs an action as the given user. */
     <T> T as(String username, Supplier<T> act) {
         return at(username, next, act);
     }
@@ -119,7 +119,7 @@ class DemoActs {
         run(username, next, act);
     }
 
-    /** The same at a moment, unless that is over. */
+    /** Runs an action at the given moment, or just after the previous action if that is later. */
     <T> T at(String username, Instant moment, Supplier<T> act) {
         last = moment.isAfter(last) ? moment : last.plus(A_MOMENT);
         next = last.plus(BETWEEN_ACTS);
@@ -144,7 +144,7 @@ class DemoActs {
                 .items());
     }
 
-    /** Completes a task with the answers that the story tells; evidence is uploaded first. */
+    /** Completes a task with the story's answers. Uploads the evidence first. */
     void complete(
             String username,
             UUID initiative,
@@ -163,8 +163,8 @@ class DemoActs {
     }
 
     /**
-     * What the story tells over what the form begins with. Rows that stand there to be answered are answered in their order; a
-     * list that only proposes its rows is told anew.
+     * Merges the story's answers into the form's initial values. Fixed rows are answered in order; a list whose rows are
+     * only suggestions is replaced.
      */
     private ObjectNode merged(TaskForms.Handed handed, ObjectNode told) {
         ObjectNode data = json.createObjectNode();
@@ -199,7 +199,7 @@ class DemoActs {
         }
     }
 
-    /** Each row by the answer that is to a word in it, and the others in turn by those that suit any. */
+    /** Gives each row the answer whose word it contains. The other rows get the generic answers in turn. */
     private ArrayNode answered(ArrayNode rows, ArrayNode told) {
         ArrayNode answers = json.createArrayNode();
         List<JsonNode> any = told.valueStream().filter(it -> !it.has(TO)).toList();
@@ -217,7 +217,10 @@ class DemoActs {
         return answers;
     }
 
-    /** A text that ends in .pdf is the name of a document to upload, and {@code person:chair} is who signs in as chair. */
+    /**
+     * Resolves special values: a text that ends in .pdf becomes an uploaded document, and {@code person:chair} becomes the
+     * user with the username chair.
+     */
     JsonNode withEvidence(JsonNode node, UUID initiative, String form) {
         if (node.isString() && node.asString().endsWith(".pdf")) {
             String name = node.asString();

@@ -9,7 +9,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Whom an anchor firm pulls; the story names firms by their names. */
+/** Records the demo's anchor firms and the firms that they help to grow. The story refers to firms by name. */
 @Component
 @Profile("demo")
 class DemoAnchors {

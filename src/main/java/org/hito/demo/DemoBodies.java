@@ -32,7 +32,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.stereotype.Component;
 
-/** Founds the bodies of the story, with who sits in them. */
+/** Creates the demo's bodies and their seats. */
 @Component
 @Profile("demo")
 class DemoBodies {
@@ -53,7 +53,7 @@ class DemoBodies {
         this.settings = settings;
     }
 
-    /** The promoter council, and who is to stand in for its members later. */
+    /** Creates the promoter council and later adds its members' substitutes. */
     Way council(Council told) {
         List<Act> all = new ArrayList<>();
         all.add(new Act(ADMIN, told.founded(), () -> {

@@ -18,8 +18,8 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Plays all ways of the story together, whatever comes first in time first, so that no history runs backwards. What happens in a
- * month is committed at once, with where each way stands then: an interrupted start goes on from there.
+ * Plays all demo storylines in chronological order, so that no history runs backwards. Commits each month together with the
+ * position of each storyline, so that an interrupted startup can resume.
  */
 @Component
 @Profile("demo")
@@ -46,7 +46,7 @@ class DemoCalendar {
         this.zone = zone;
     }
 
-    /** @param order among those that are due at the same moment */
+    /** @param order breaks ties between steps that are due at the same moment */
     private record Waiting(int order, String name, Way way, Due due) {
 
         boolean alone() {
@@ -59,8 +59,8 @@ class DemoCalendar {
     }
 
     /**
-     * @param ways by their names, which begin with that of their part
-     * @param now what would come later is left to people
+     * @param ways the storylines by name; each name starts with the name of its part
+     * @param now later steps are left for real users
      */
     void play(Map<String, Way> ways, Instant now) {
         PriorityQueue<Waiting> waiting = waiting(ways);
@@ -99,7 +99,7 @@ class DemoCalendar {
         return waiting;
     }
 
-    /** What is due in a month, up to what is committed alone. */
+    /** Plays the steps due in a month, stopping at a step that needs its own transaction. */
     private void together(PriorityQueue<Waiting> waiting, LocalDate month, Instant now) {
         Map<String, @Nullable Due> moved = new LinkedHashMap<>();
         boolean alone;

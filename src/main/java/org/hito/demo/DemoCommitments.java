@@ -9,7 +9,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Some organisations kept what they had committed to in phase I, and some did not. */
+/** Records in the demo which organisations met their phase I commitments and which did not. */
 @Component
 @Profile("demo")
 class DemoCommitments {
@@ -22,7 +22,7 @@ class DemoCommitments {
         this.commands = commands;
     }
 
-    /** @param told what became of it, as the form asks */
+    /** @param told the outcome, as answers to the form */
     void tell(UUID initiative, String by, ObjectNode told) {
         UUID commitment = commitments.of(initiative).stream()
                 .filter(it -> it.by().name().equals(by))

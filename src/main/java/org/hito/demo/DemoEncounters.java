@@ -26,7 +26,10 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Two encounters: one that is past, with what firms sold by it, and one ahead to which most have answered. */
+/**
+ * Creates the demo's two firm events: a past one with the resulting sales, and an upcoming one to which most firms have
+ * replied.
+ */
 @Component
 @Profile("demo")
 class DemoEncounters {
@@ -65,7 +68,7 @@ class DemoEncounters {
         }
     }
 
-    /** What became of those who met there. */
+    /** Records the attendance and the results of an event. */
     private void at(UUID encounter, StockAct it) {
         switch (it.what()) {
             case "door" ->
@@ -92,7 +95,7 @@ class DemoEncounters {
                 .id();
     }
 
-    /** With the firm that the story names. */
+    /** Returns the form data with the firm that the story names. */
     private static ObjectNode chosen(Handed handed, String field, StockAct it) {
         return it.data().put(field, option(handed, field, String.valueOf(it.firm())));
     }
@@ -106,7 +109,7 @@ class DemoEncounters {
                 .orElseThrow(() -> new IllegalStateException("Nobody there is called " + label));
     }
 
-    /** Those who came, some of them without an invitation. */
+    /** Returns the check-ins of those who attended, some without an invitation. */
     private List<SentMark> marks(UUID encounter, ObjectNode data) {
         Handed handed = commands.form(RecordDeal.class, encounter);
         List<SentMark> marks = new ArrayList<>();
@@ -116,7 +119,7 @@ class DemoEncounters {
         return marks;
     }
 
-    /** What the form begins with stays, unless the story tells otherwise. */
+    /** Completes a task with the form's initial values, overridden by the story's answers. */
     private void task(UUID initiative, String definition, String subject, ObjectNode told) {
         TaskView task = PageOf.all(after -> tasks.page(initiative, MyTasks.Scope.BOTH, after, PageLimit.MAX))
                 .filter(it -> it.definition().equals(definition)

@@ -10,8 +10,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
 /**
- * In an empty database models and forms are deployed on the first day of the story: it could not be worked by them before they were
- * there.
+ * In an empty database, sets the clock to the story's first day while models and forms are deployed, so that they exist
+ * before the story uses them.
  */
 @Component
 @Profile("demo")
@@ -26,7 +26,7 @@ class DemoFirstDay implements SmartLifecycle {
         this.jdbc = jdbc;
     }
 
-    /** Before the models are deployed. */
+    /** Starts before the models are deployed. */
     @Override
     public int getPhase() {
         return -1;
@@ -43,7 +43,7 @@ class DemoFirstDay implements SmartLifecycle {
         }
     }
 
-    /** The rest of the start takes place today. */
+    /** Releases the clock, so that the rest of the startup runs in real time. */
     @EventListener(ContextRefreshedEvent.class)
     void end() {
         if (running) {

@@ -19,8 +19,8 @@ import org.thymeleaf.ITemplateEngine;
 import org.thymeleaf.context.Context;
 
 /**
- * While the demonstration is being made the clock is elsewhere, so nobody else gets in: pages show how far it is and ask again
- * by themselves, the interface answers 503 with Retry-After.
+ * Blocks requests while the demo data are being created, because the clock is set to the past. Pages show the progress and
+ * refresh themselves; the REST API returns 503 with Retry-After.
  */
 @Component
 @Profile("demo")

@@ -13,7 +13,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Working groups of the initiatives that operate. */
+/** Creates the working groups of the demo's operating initiatives. */
 @Component
 @Profile("demo")
 class DemoGroups {
@@ -53,7 +53,7 @@ class DemoGroups {
         return data;
     }
 
-    /** The group of a theme. */
+    /** Returns the id of the group with the given theme. */
     UUID id(UUID initiative, String theme) {
         return groups.of(initiative).stream()
                 .filter(it -> it.theme().equals(theme))

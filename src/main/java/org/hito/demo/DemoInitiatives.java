@@ -10,7 +10,7 @@ import org.hito.platform.PageLimit;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** Finds initiatives by the names that the story calls them. */
+/** Looks up initiatives by the names used in the demo story. */
 @Component
 @Profile("demo")
 class DemoInitiatives {

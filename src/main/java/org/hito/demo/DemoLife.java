@@ -33,7 +33,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Plays the lives of initiatives as the story tells them. */
+/** Plays the lifecycle of each initiative in the demo story. */
 @Component
 @Profile("demo")
 class DemoLife {
@@ -44,7 +44,7 @@ class DemoLife {
     private static final List<String> TEAM = List.of(DIRECTOR, PROFESSIONAL, "secretary");
     private static final String FOUNDING = "founding";
 
-    /** What an initiative goes through; the rest of its work has a story of its own. */
+    /** The lifecycle processes of an initiative. Its other work has separate storylines. */
     private static final Set<String> PROCESSES = Set.of(
             "initiative-lifecycle",
             "phase-mobilisation",
@@ -103,14 +103,14 @@ class DemoLife {
         this.json = json;
     }
 
-    /** A life up to today. */
+    /** Returns the initiative's storyline up to today. */
     Way until(LocalDate today, Life life) {
         List<Step> steps = new ArrayList<>(List.of(Step.on(life.registered(), REGISTER)));
         steps.addAll(life.until(today));
         return new Told(life, steps);
     }
 
-    /** What comes after the session. */
+    /** Returns the storyline of the steps after the council's session. */
     Way after(Life life, List<Step> steps) {
         return new Told(life, steps);
     }
@@ -145,7 +145,7 @@ class DemoLife {
                     : new Due(acts.on(day.plusDays(Math.max(1, step.every())), life.key()), due.step(), due.done() + 1);
         }
 
-        /** On a day of its own, if it has one. */
+        /** Schedules a step on its own date if it has one, otherwise on the given day. */
         private @Nullable Due begin(int step, LocalDate day) {
             if (step == steps.size()) {
                 return null;
@@ -155,7 +155,7 @@ class DemoLife {
         }
     }
 
-    /** Does one thing of a step, and answers whether it was the last. */
+    /** Runs one action of a step and returns whether it was the last. */
     private boolean play(Life life, Step step, int done) {
         if (step.what().equals(REGISTER)) {
             ObjectNode registration = (ObjectNode) texts.spoken(life.registration(), life.words(), acts.today());
@@ -202,7 +202,7 @@ class DemoLife {
         }
     }
 
-    /** What advisers were last asked about the initiative itself. */
+    /** Returns the latest consultation about the initiative itself. */
     private UUID asked(UUID initiative) {
         return consultations.in(initiative).stream()
                 .filter(it -> it.project() == null)
@@ -227,7 +227,7 @@ class DemoLife {
                 : task.kebab().equals(step.until());
     }
 
-    /** What there is to do for a role; whoever has it is called by its name. */
+    /** An open task for a role. The role's name is also the username of its demo user. */
     private record Work(String role, TaskRow task) {}
 
     private Optional<Work> next(UUID initiative, Life life) {
@@ -236,7 +236,7 @@ class DemoLife {
                 .findFirst();
     }
 
-    /** What was designed is left to people where the story has no advisers. */
+    /** If the story has no advisers, the founding tasks are left for real users. */
     private Optional<Work> work(String role, UUID initiative, Life life) {
         return tasks.openTo(role, initiative).stream()
                 .filter(it -> PROCESSES.contains(it.process()))
@@ -245,7 +245,7 @@ class DemoLife {
                 .map(it -> new Work(role, it));
     }
 
-    /** Studies are the professional's where both may do them. */
+    /** Gives studies to the professional if both roles may do them. */
     private String worker(Work work, UUID initiative) {
         boolean study = work.task().kebab().hashCode() % 2 == 0;
         boolean shared = study
@@ -272,7 +272,7 @@ class DemoLife {
         return done + 1 == casts.size();
     }
 
-    /** One person does what is to do about a condition. */
+    /** Lets one user complete an open task about a condition. */
     private boolean condition(UUID initiative, Life life, Step step) {
         String by = String.valueOf(step.by());
         List<TaskView> open = acts.open(by, initiative).stream()

@@ -10,7 +10,7 @@ import org.hito.council.minutes.SignMinutes;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** Has the minutes of a session approved and signed twice. */
+/** Approves the minutes of a demo session and adds both signatures. */
 @Component
 @Profile("demo")
 class DemoMinutes {
@@ -28,7 +28,7 @@ class DemoMinutes {
         this.runner = runner;
     }
 
-    /** The chair approves what was drafted and signs it. */
+    /** The chair approves and signs the draft. */
     void approve(UUID body, String chair, String statement) {
         UUID drafted = last(body);
         acts.run(chair, () -> runner.run(ApproveMinutes.class, Target.of(drafted)));
@@ -37,7 +37,7 @@ class DemoMinutes {
                 () -> runner.run(SignMinutes.class, Target.of(drafted), new SentSignature(PASSWORD, statement, null)));
     }
 
-    /** With the second signature they are closed. */
+    /** The secretary adds the second signature, which closes the minutes. */
     void close(UUID body, String statement) {
         UUID drafted = last(body);
         acts.run(

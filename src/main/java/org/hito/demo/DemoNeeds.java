@@ -15,7 +15,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Some of what firms said they need is answered, some of them tell what it brought, and some sell abroad. */
+/** Records in the demo the responses to some firms' needs, their outcomes, and some firms' export readiness. */
 @Component
 @Profile("demo")
 class DemoNeeds {
@@ -32,7 +32,7 @@ class DemoNeeds {
         this.commands = commands;
     }
 
-    /** @param data answers to the form, the service by its name */
+    /** @param data the form answers, with the service given by name */
     void answer(UUID initiative, String beginning, ObjectNode data, LocalDate day) {
         UUID need = need(initiative, beginning);
         if (data.has(SERVICE)) {
@@ -47,7 +47,7 @@ class DemoNeeds {
         commands.submit(RecordOutcome.class, need(initiative, beginning), data);
     }
 
-    /** @param data answers to the form, what helped by its name, or NOTHING */
+    /** @param data the form answers, with the source of help given by name, or NOTHING */
     void step(UUID initiative, ObjectNode data, LocalDate day) {
         String name = data.path(HELPED).asString();
         data.put("reachedOn", day.toString())

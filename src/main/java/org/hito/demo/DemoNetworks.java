@@ -16,7 +16,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Firms form a network, meet, buy together, and one of them leaves. */
+/** Creates the demo's network: firms found it, meet and buy together, and one leaves. */
 @Component
 @Profile("demo")
 class DemoNetworks {
@@ -35,7 +35,7 @@ class DemoNetworks {
         this.commands = commands;
     }
 
-    /** The story names firms and the network by their names. */
+    /** The story refers to firms and the network by name. */
     void act(UUID initiative, StockAct it) {
         ObjectNode data = it.data();
         if (it.what().equals("network")) {
@@ -67,7 +67,7 @@ class DemoNetworks {
         }
     }
 
-    /** The options of a field in the place of their labels. */
+    /** Replaces the labels in a field with the values of the matching options. */
     private static ObjectNode named(TaskForms.Handed handed, ObjectNode data, String field) {
         if (data.get(field) instanceof ArrayNode labels) {
             ArrayNode values = data.arrayNode();

@@ -13,7 +13,7 @@ import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** How far the demonstration is, kept with what has happened in it. */
+/** Stores how far the demo seeding has progressed, in the same transaction as the data that it created. */
 @Component
 @Profile("demo")
 class DemoParts {
@@ -26,7 +26,6 @@ class DemoParts {
         this.jdbc = jdbc;
     }
 
-    /** Whether nothing is missing. */
     boolean whole() {
         return names("name = '" + ALL + "'").contains(ALL);
     }
@@ -37,7 +36,7 @@ class DemoParts {
                 .update();
     }
 
-    /** Parts that an earlier version made, each at a stroke. */
+    /** Returns the parts that an earlier version created, each in a single step. */
     Set<String> early() {
         return names("step IS NULL");
     }
@@ -48,7 +47,7 @@ class DemoParts {
                 .list());
     }
 
-    /** Where ways stand, by their names; those that have ended with null, and none before the story begins. */
+    /** Returns the position of each storyline by name, null for a finished one. Empty before the story starts. */
     Map<String, @Nullable Due> standing() {
         Map<String, @Nullable Due> standing = new HashMap<>();
         jdbc.sql("SELECT name, due, step, done FROM demo_part WHERE step IS NOT NULL")
@@ -61,7 +60,7 @@ class DemoParts {
         return standing;
     }
 
-    /** When something has last happened in the story. */
+    /** Returns the time of the story's last action. */
     Instant last() {
         return jdbc.sql("SELECT coalesce(max(at), 'epoch') FROM demo_part WHERE step IS NOT NULL")
                 .query(Timestamp.class)
@@ -69,7 +68,7 @@ class DemoParts {
                 .toInstant();
     }
 
-    /** @param moved where these ways stand now, at that moment of the story */
+    /** @param moved the new positions of these storylines at the given story time */
     void keep(Map<String, @Nullable Due> moved, Instant at) {
         @Nullable Timestamp[] due = new Timestamp[moved.size()];
         Integer[] step = new Integer[moved.size()];

@@ -4,7 +4,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** How much of the demonstration is there, for whoever waits for it. */
+/** Tracks the progress of the demo seeding for users who wait for it. */
 @Component
 @Profile("demo")
 class DemoProgress {
@@ -13,7 +13,7 @@ class DemoProgress {
     private volatile int all = 1;
     private volatile boolean complete;
 
-    /** @param things that the story tells, and how many of them are still to happen */
+    /** @param things the total number of steps in the story */
     void begin(int things, int ahead) {
         left.set(ahead);
         all = Math.max(1, things);

@@ -26,7 +26,7 @@ import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Projects, each played to the gate where its story leaves it. */
+/** Creates the demo's projects and advances each to the gate that its story specifies. */
 @Component
 @Profile("demo")
 class DemoProjects {
@@ -84,7 +84,7 @@ class DemoProjects {
         return new Told(venture);
     }
 
-    /** First the proposal, then what leads to each gate and past it. */
+    /** Plays the proposal, then the work and the decision for each gate. */
     private class Told implements Way {
 
         private final Venture venture;
@@ -138,7 +138,7 @@ class DemoProjects {
         acts.run(venture.by(), () -> commands.submit(ProposeProjectStart.class, initiative, told));
     }
 
-    /** @param decided at a gate, else null */
+    /** @param decided the gate decision, or null if the task is not a gate review */
     private void work(Venture venture, TaskRow task, UUID project, @Nullable Decided decided) {
         UUID initiative = initiatives.named(venture.initiative());
         switch (task.kebab()) {
@@ -177,7 +177,7 @@ class DemoProjects {
                 : answer.put("until", decided.until().toString());
     }
 
-    /** Not always the director: the community may ask for gates by two. */
+    /** Not always the director, because the community may require separation of duties at gates. */
     private String decider(UUID project) {
         Set<UUID> deciders = gateDeciders.of(projects.get(project)).people();
         return people.all(deciders).values().stream()

@@ -82,7 +82,7 @@ class DemoResults {
         casts.forEach(it -> votes.cast(initiatives.named(initiative), null, it));
     }
 
-    /** A line for each firm, as a spreadsheet has them. */
+    /** Returns one CSV line per firm. */
     private static String text(Finding it) {
         return it.data().properties().stream()
                 .map(firm -> "%s;%s;%s;;%s"

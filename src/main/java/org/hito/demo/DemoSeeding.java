@@ -15,7 +15,7 @@ import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
-/** Makes the demonstration community at the first start. The job executor still rests then, and nobody else gets in. */
+/** Creates the demo data at the first startup, while the job executor is still stopped and requests are blocked. */
 @Component
 @Profile("demo")
 @Order(Ordered.LOWEST_PRECEDENCE - 100)
@@ -91,7 +91,10 @@ class DemoSeeding implements ApplicationRunner {
         progress.complete();
     }
 
-    /** All ways of the story; what is due at the same moment happens in their order. Up to the colon stands the part that earlier versions made. */
+    /**
+     * Returns all storylines. Steps due at the same moment run in this order. The text before the colon in a key names the
+     * part that earlier versions created.
+     */
     private Map<String, Way> ways(Story story, LocalDate today) {
         Map<String, Way> ways = new LinkedHashMap<>();
         ways.put("council:", bodies.council(story.body()));

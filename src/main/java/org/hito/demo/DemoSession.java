@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** Holds the session of the story on milestones that wait, in place of written votes, and has its minutes signed. */
+/** Holds the demo's council session, which decides pending milestones instead of written votes, and has its minutes signed. */
 @Component
 @Profile("demo")
 class DemoSession {
@@ -144,14 +144,14 @@ class DemoSession {
             };
         }
 
-        /** Closed minutes name a checkpoint, which signs what is committed. */
+        /** Closing the minutes needs its own transaction: they refer to a checkpoint, which signs only committed entries. */
         @Override
         public boolean alone(Due due) {
             return due.step() == MINUTES_CLOSED;
         }
     }
 
-    /** What the council has before it of the lives that the story names, in the order in which it names them. */
+    /** Returns the council's pending matters for the initiatives that the story lists, in the story's order. */
     private List<Item> agenda(Story story) {
         Map<String, String> names = story.initiatives().stream()
                 .collect(Collectors.toMap(
@@ -162,7 +162,7 @@ class DemoSession {
                 .toList();
     }
 
-    /** @return when it ended */
+    /** @return the session's end time */
     private Instant hold(Sitting told) {
         Session session =
                 acts.as(SECRETARY, () -> sessions.page(new SessionList.Filter(bodies.council(), null), null, 1)
@@ -178,7 +178,7 @@ class DemoSession {
         return now;
     }
 
-    /** @return when it is to begin */
+    /** @return the session's planned start time */
     private Instant convene(Sitting told, List<Item> agenda) {
         UUID council = bodies.council();
         Instant planned = calendar.at(notice.firstDay(councils.get(council).rule()), BEGIN);
@@ -195,7 +195,10 @@ class DemoSession {
         return planned;
     }
 
-    /** Who comes and goes, then the votes: on one's own device where the story says so, else by show of hands. */
+    /**
+     * Records arrivals and departures, then the votes: on the member's own device if the story says so, otherwise by show of
+     * hands.
+     */
     private void treat(Session session, AgendaPoint at, Point point, List<SessionSeat> seats, Instant begin) {
         UUID id = session.id();
         Map<UUID, AttendanceMode> moves = new HashMap<>();

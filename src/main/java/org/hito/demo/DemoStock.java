@@ -33,14 +33,17 @@ import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Two years of contributions, receipts, expenses, services, payments, answered needs and encounters, with one delivery that is refused. */
+/**
+ * Creates two years of demo contributions, receipts, expenses, services, payments, answered needs and firm events, including
+ * one rejected delivery.
+ */
 @Component
 @Profile("demo")
 class DemoStock {
 
     private static final String REFUSED = "refused";
 
-    /** An address that is nobody's (RFC 5737). */
+    /** An IP address reserved for documentation (RFC 5737). */
     private static final String ORIGIN = "192.0.2.10";
 
     private final DemoActs acts;
@@ -94,7 +97,7 @@ class DemoStock {
         this.commands = commands;
     }
 
-    /** A refusal is on record whatever becomes of what was tried, so it is committed alone. */
+    /** A rejection is logged even though the attempt is rolled back, so it needs its own transaction. */
     Way of(List<StockAct> stock) {
         return new DatedActs(
                 acts,
@@ -138,7 +141,7 @@ class DemoStock {
         }
     }
 
-    /** Whoever asks is told no, and the refusal is on record as for everybody. */
+    /** Attempts a delivery that is rejected, and logs the rejection as for any user. */
     private void refused(UUID initiative, StockAct it) {
         try {
             attempt.executeWithoutResult(
@@ -165,7 +168,7 @@ class DemoStock {
                 .toString();
     }
 
-    /** What the firm has to pay first for that service. */
+    /** Returns the firm's first open charge for the service. */
     private UUID owed(UUID initiative, StockAct it) {
         UUID firm = UUID.fromString(firm(String.valueOf(it.firm())));
         return charges
@@ -178,7 +181,7 @@ class DemoStock {
                 .orElseThrow(() -> new IllegalStateException("Nobody owes " + it.of()));
     }
 
-    /** With the receipt, which is uploaded first. */
+    /** Uploads the receipt and records the payment. */
     private void paid(UUID initiative, StockAct it) {
         UUID charge = owed(initiative, it);
         commands.submit(RecordPayment.class, charge, (ObjectNode) acts.withEvidence(

@@ -43,9 +43,10 @@ class DemoTexts {
     }
 
     /**
-     * The story as seen from the day of the first start: {@code "today-40"} alone in a text is forty days before it, and
-     * {@code "january-40"} forty days before its year began, for what goes by the calendar. The previous year goes on
-     * until the council has approved the new plan, so that two years are closed and one is running on any day.
+     * Loads the story with dates relative to the first startup. A text that is exactly {@code "today-40"} means forty days
+     * earlier. {@code "january-40"} means forty days before that year began, for dates tied to the calendar year. The
+     * previous year goes on until the council has approved the new plan, so that two years are closed and one is running on
+     * any day.
      */
     Story story(LocalDate today) {
         return read("community.json", today, Story.class);
@@ -67,7 +68,7 @@ class DemoTexts {
         });
     }
 
-    /** The answers to a form on a day, those told apart for this initiative laid over those of all. */
+    /** Returns the answers to a form on a given day: the defaults, overridden by this initiative's own. */
     ObjectNode answers(String form, Map<String, ObjectNode> own, Map<String, String> words, LocalDate today) {
         ObjectNode all =
                 answers.path(form).isObject() ? (ObjectNode) answers.get(form).deepCopy() : json.createObjectNode();
@@ -86,7 +87,7 @@ class DemoTexts {
         });
     }
 
-    /** The same tree with every text changed. */
+    /** Returns a copy of the tree with the function applied to every string. */
     private JsonNode mapped(JsonNode node, Function<String, JsonNode> change) {
         if (node.isString()) {
             return change.apply(node.asString());

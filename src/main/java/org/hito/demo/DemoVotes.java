@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.annotation.Profile;
 import org.springframework.stereotype.Component;
 
-/** What the council votes on in writing. */
+/** Casts the demo's written council votes. */
 @Component
 @Profile("demo")
 class DemoVotes {
@@ -31,7 +31,7 @@ class DemoVotes {
         this.ballots = ballots;
     }
 
-    /** The vote on an initiative, or on one of its projects, if there is one now. */
+    /** Returns the open round on an initiative or one of its projects, if any. */
     Optional<Round> open(UUID initiative, @Nullable UUID project) {
         return tasks.openIn(initiative).stream()
                 .filter(it -> it.kebab().equals(TASK) && Objects.equals(it.project(), project))
@@ -39,7 +39,7 @@ class DemoVotes {
                 .flatMap(it -> rounds.last(UUID.fromString(it.businessKey())));
     }
 
-    /** The round ends with the vote that settles it: whoever comes later has nothing left to say, and this answers false. */
+    /** Casts a ballot. Returns false if an earlier ballot already settled and closed the round. */
     boolean cast(UUID initiative, @Nullable UUID project, Cast told) {
         Optional<Round> round = open(initiative, project);
         round.ifPresent(it -> acts.run(told.by(), () -> ballots.execute(it.id(), told.said())));

@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What happened to the demonstration community, as {@code demo/community.json} tells it.
+ * The script of the demo community, read from {@code demo/community.json}.
  *
  * @param body the promoter council
- * @param initiatives their lives
- * @param session that the promoter council holds on milestones of several of them
- * @param stock what is recorded beside the tasks; on the same day in its order
- * @param results what is measured of the initiative that operates longest
- * @param groups working groups that carry some of the projects
- * @param projects their lives, gate by gate
- * @param telling what one of the initiatives makes public in the end
+ * @param initiatives the lifecycle of each initiative
+ * @param session the promoter council's session on the milestones of several initiatives
+ * @param stock the records entered outside tasks; those of one day in list order
+ * @param results the measurements of the longest-operating initiative
+ * @param groups the working groups that carry some of the projects
+ * @param projects the course of each project, gate by gate
+ * @param telling the publication that one initiative makes at the end
  */
 record Story(
         Council body,
@@ -52,36 +52,36 @@ record Story(
             String statement) {}
 
     /**
-     * A public page.
+     * An initiative's public page.
      *
-     * @param initiative its name
-     * @param data answers to the form that prepares it, without the figures
-     * @param before what it told to some before it told everybody
+     * @param initiative the initiative's name
+     * @param data the answers to the form that prepares it, without the metrics
+     * @param before the communications that preceded the publication
      */
     record Telling(
             String initiative, LocalDate day, String by, String approvedBy, ObjectNode data, List<Spoken> before) {}
 
-    /** @param data answers to the form that records it, without the day */
+    /** @param data the answers to the form that records the communication, without the date */
     record Spoken(LocalDate day, String by, ObjectNode data) {}
 
     /**
-     * People who form a working group.
+     * A working group and its members.
      *
-     * @param initiative its name
-     * @param members by username
+     * @param initiative the initiative's name
+     * @param members usernames
      */
     record Gathering(String initiative, LocalDate day, String by, String theme, String purpose, List<String> members) {}
 
     /**
      * A project.
      *
-     * @param initiative its name
-     * @param day of the proposal
-     * @param every days between two things that happen
-     * @param proposal answers to the form that proposes it; a group by its theme
-     * @param gates what is decided at its gates; the story ends before the next
-     * @param votes of the council, where it decides
-     * @param data answers to its forms that differ from those of all projects
+     * @param initiative the initiative's name
+     * @param day the date of the proposal
+     * @param every the days between two steps
+     * @param proposal the answers to the proposal form; a working group is given by its theme
+     * @param gates the gate decisions; the story ends before the next gate
+     * @param votes the council's ballots, if the council decides
+     * @param data the form answers that differ from the defaults
      */
     record Venture(
             String initiative,
@@ -94,16 +94,19 @@ record Story(
             @Nullable List<Cast> votes,
             @Nullable Map<String, ObjectNode> data) {}
 
-    /** @param until of a hold, else null */
+    /** @param until the end date of a hold, otherwise null */
     record Decided(String decision, String grounds, @Nullable LocalDate until) {}
 
     /**
-     * Something that is recorded beside the tasks.
+     * A record entered outside a task.
      *
-     * @param initiative its name
-     * @param what {@code contribution}, {@code receipt}, {@code spending}, {@code service}, {@code delivery}, {@code payment} of one, {@code answer} to a need, {@code outcome} of it, {@code deal} that the firm closes without an event, {@code market} where the firm takes a step, {@code account} of the person {@code of} who signs in for the firm, {@code refused}: a delivery that is, or what {@link DemoEncounters} knows
-     * @param of purpose of the contribution, name of the service or encounter, or how the need begins
-     * @param data answers to its form, without day and ids
+     * @param initiative the initiative's name
+     * @param what {@code contribution}, {@code receipt}, {@code spending}, {@code service}, {@code delivery},
+     *     {@code payment} (for a delivery), {@code answer} (to a need), {@code outcome} (of a need), {@code deal} (closed
+     *     without an event), {@code market} (a step in a foreign market), {@code account} (for the person {@code of}, who
+     *     signs in for the firm), {@code refused} (a rejected delivery), or an action of {@link DemoEncounters}
+     * @param of the contribution's purpose, the name of the service or firm event, or the start of the need's text
+     * @param data the form answers, without date and ids
      */
     record StockAct(
             String initiative,
@@ -115,13 +118,15 @@ record Story(
             ObjectNode data) {}
 
     /**
-     * Something that is done about what an initiative achieves.
+     * A step in measuring an initiative's results.
      *
-     * @param initiative its name
-     * @param what {@code design} of its evaluation, {@code indicator} that is defined, {@code measurement}, {@code register} of organisations that a file brings, {@code firms} of which the same was measured, {@code targets}, or {@code change} of the baseline, which the council decides
-     * @param of name of the indicator, else null
-     * @param data answers to its form, without the day of a measurement
-     * @param votes of the council, where it decides
+     * @param initiative the initiative's name
+     * @param what {@code design} (of the evaluation), {@code indicator} (defines one), {@code measurement}, {@code register}
+     *     (imports organisations from a file), {@code firms} (measures single firms), {@code targets}, or {@code change} (of
+     *     the baseline, which the council decides)
+     * @param of the indicator's name, or null
+     * @param data the form answers, without a measurement's date
+     * @param votes the council's ballots, if the council decides
      */
     record Finding(
             String initiative,
@@ -132,7 +137,7 @@ record Story(
             ObjectNode data,
             @Nullable List<Cast> votes) {}
 
-    /** @param rule null for the simple one */
+    /** @param rule null for the simple rule */
     record Council(String name, LocalDate founded, @Nullable CouncilRule rule, List<SeatOf> seats) {}
 
     record SeatOf(
@@ -146,11 +151,11 @@ record Story(
     record StandIn(String person, LocalDate since) {}
 
     /**
-     * @param key short name, also that of its part of the progress
-     * @param words what stands for {@code {{word}}} in the texts of its forms
+     * @param key a short name, also used to store the seeding progress
+     * @param words the values of the {@code {{word}}} placeholders in its form answers
      * @param advisers its advisory council, if it has one
-     * @param registration answers to the registration form
-     * @param after what happens once the session was held
+     * @param registration the answers to the registration form
+     * @param after the steps after the council's session
      */
     record Life(
             String key,
@@ -161,23 +166,24 @@ record Story(
             @Nullable Council advisers,
             @Nullable List<Step> after) {
 
-        /** What comes later is left to people. */
+        /** Returns the steps completed by today. Later ones are left for real users. */
         List<Step> until(LocalDate today) {
             return steps.stream().takeWhile(step -> step.happenedBy(today)).toList();
         }
     }
 
     /**
-     * One thing that happens.
+     * One step of an initiative's story.
      *
-     * @param what {@code work}: the team's open tasks until none is left or {@code until} has been done; {@code vote}; {@code advisers}: its advisory council is founded; {@code opinions} and
-     *     {@code end-opinions}: it is heard; {@code conditions}: what {@code by} has to do about conditions; {@code recuse}; {@code hold}, {@code resume}
-     * @param from first day, or null for the day after the last act
-     * @param over when this and what follows without a day of its own is done, where that may be still to come
-     * @param every days between two tasks
-     * @param until element that is the last one done
+     * @param what {@code work}: the team does its open tasks until none is left or {@code until} is done; {@code vote};
+     *     {@code advisers}: founds its advisory council; {@code opinions} and {@code end-opinions}: consults that council;
+     *     {@code conditions}: {@code by} does the tasks about conditions; {@code recuse}; {@code hold}, {@code resume}
+     * @param from the first day, or null for the day after the last action
+     * @param over the date by which this step and the undated ones after it are done; set if that may be in the future
+     * @param every the days between two tasks
+     * @param until the last element to complete
      * @param votes ballots or opinions by username, in this order, a day apart
-     * @param data answers by form that differ from those of all initiatives
+     * @param data the answers, by form, that differ from the defaults
      */
     record Step(
             String what,
@@ -200,7 +206,7 @@ record Story(
         }
     }
 
-    /** @param vote or opinion */
+    /** @param vote the vote or opinion */
     record Cast(String by, String vote, @Nullable String grounds, @Nullable List<Condition> conditions) {
 
         Said said() {
@@ -211,20 +217,20 @@ record Story(
     /**
      * A session with its minutes.
      *
-     * @param statement with which they are signed
-     * @param points of the agenda, in their order
+     * @param statement the statement with which the minutes are signed
+     * @param points the agenda items, in order
      */
     record Sitting(LocalDate convened, String place, String notice, String statement, List<Point> points) {}
 
     /**
-     * A milestone at the session.
+     * A milestone on the session's agenda.
      *
-     * @param initiative key of its life
-     * @param attendance by username of the member: who comes, and who goes, before the point is taken up
-     * @param recused member who declares a conflict of interest
-     * @param grounds of that member
-     * @param votes cast by members themselves
-     * @param hands shown, and written down by the secretary in one go
+     * @param initiative the key of the initiative's story
+     * @param attendance the arrivals and departures before this item, by username
+     * @param recused the member who declares a conflict of interest
+     * @param grounds that member's reason
+     * @param votes the ballots that members cast themselves
+     * @param hands the show of hands, which the secretary records in one step
      */
     record Point(
             String initiative,

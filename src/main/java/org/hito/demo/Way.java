@@ -4,32 +4,32 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something of the story that goes its own way: a life, a project, a list of acts. It does one thing when that is due and tells when
- * the next one is. What it needs for it stands in the database, so that another start can take it up.
+ * An independent part of the demo story, such as an initiative's lifecycle, a project or a list of actions. It runs one
+ * action when due and returns when the next is due. Its state is in the database, so that a later startup can resume it.
  */
 interface Way {
 
-    /** How many things it tells. */
+    /** Returns the number of steps. */
     int length();
 
-    /** When it begins; null where there is nothing to tell. */
+    /** Returns the first step, or null if there is none. */
     @Nullable
     Due first();
 
-    /** Does what is due, and nothing else; null where the story ends. */
+    /** Runs only the due action. Returns the next one, or null at the end. */
     @Nullable
     Due goOn(Due due);
 
-    /** Whether that is committed by itself: it writes, or signs, what others are to find from then on. */
+    /** Whether the action must be committed separately, because it writes or signs data that others must see from then on. */
     default boolean alone(Due due) {
         return false;
     }
 
     /**
-     * What comes next.
+     * The next action and its time.
      *
-     * @param step number of the thing that the story tells
-     * @param done how much of it has happened
+     * @param step the index of the step
+     * @param done the number of that step's actions already run
      */
     record Due(Instant at, int step, int done) {}
 }
