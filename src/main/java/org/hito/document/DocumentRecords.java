@@ -92,13 +92,13 @@ class DocumentRecords implements RecordDeclaration {
         List<String> told = List.of("name", SIZE, TYPE, EVIDENCE, AUTHOR, AT);
         return List.of(
                 new Comparison(PageFiles.KIND, UPLOADED, ID, told, Match.EACH, new Files(TOLD)).since(SIZE, TYPE, AT),
-                // those whose content is another one than their rows tell
+                // finds the files whose content does not match the hash in their row
                 new Comparison(PageFiles.KIND, UPLOADED, ID, List.of(EVIDENCE), Match.SOME, new Files(CHANGED)));
     }
 
     private final class Files implements Rows {
 
-        /** Ends in a condition that others may follow. */
+        /** Ends in a WHERE condition, so that more can be appended. */
         private final String query;
 
         Files(String query) {

@@ -36,7 +36,7 @@ public class Documents {
         this.messages = messages;
     }
 
-    /** SHA-256 (hex) by id of those ids that are documents of the initiative. */
+    /** Returns the SHA-256 (hex) by id, for those ids that are documents of the initiative. */
     public Map<String, String> hashes(UUID initiative, Collection<String> ids) {
         return views(initiative, ids).stream()
                 .collect(Collectors.toMap(it -> it.id().toString(), DocumentView::sha256));

@@ -3,7 +3,7 @@ package org.hito.document;
 import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
-/** A file is no longer what is on record, so it is handed to nobody as that. */
+/** Thrown if a file's content no longer matches the recorded hash, so it is not served. */
 public class FileChanged extends ProblemException {
 
     FileChanged(String name) {

@@ -51,7 +51,7 @@ public class FileCheck {
     private static final Set<String> OLD_OFFICE = Set.of("doc", "xls", "ppt");
     private static final Set<String> WITH_MACROS = Set.of("docm", "xlsm", "pptm", "xlsb");
 
-    /** Reads its list of types, half a second's work, beside the rest of the start. */
+    /** Loaded in the background during startup, because reading its type list takes half a second. */
     private final CompletableFuture<Tika> tika = CompletableFuture.supplyAsync(Tika::new);
 
     /** @param content must return a new stream on each call */
@@ -107,7 +107,7 @@ public class FileCheck {
                 .findFirst();
     }
 
-    /** Telephones and messengers call a photograph by another one's name. */
+    /** Detects an image's type from its content, because phones and messaging apps often use the wrong image extension. */
     private Optional<FileType> image(TextScan bytes) {
         String detected = tika.join().detect(head(bytes)).replaceFirst("^image/hei[cf].*", FileType.HEIC.mediaType);
         return Arrays.stream(FileType.values())

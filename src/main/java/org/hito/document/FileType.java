@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.hito.platform.file.OfficePackage;
 import org.jspecify.annotations.Nullable;
 
-/** Kinds of file that may be evidence, by extension; what a file is, its content must show. */
+/** The file types allowed as evidence, by extension. The content must match the type. */
 enum FileType {
     PDF("application/pdf", null, "pdf"),
     PNG("image/png", null, "png"),
@@ -25,7 +25,7 @@ enum FileType {
 
     final String mediaType;
 
-    /** Part of the package that an office file is. */
+    /** The main part of an office file's ZIP package. */
     final @Nullable String main;
 
     private final List<String> extensions;

@@ -17,7 +17,10 @@ import org.hito.platform.past.Past;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Whether files still are what the trail sealed when they were uploaded; what their own table says of them proves nothing. */
+/**
+ * Checks whether files still match the hashes that the audit log recorded at upload. The hash in the document table proves
+ * nothing.
+ */
 @Component
 public class SealedFiles {
 
@@ -36,8 +39,8 @@ public class SealedFiles {
     }
 
     /**
-     * Those of these ids that are documents of the initiative with another content than the trail sealed, or gone. Today, also while the past
-     * is read: those are the ones that are handed out.
+     * Returns those of the ids whose documents in the initiative are missing or differ from the audit log. Checks the
+     * current content even for an as-of date, because that is what is served.
      */
     public Set<String> changed(UUID initiative, Collection<String> ids) {
         return past.now(() -> changedNow(initiative, ids));
@@ -48,7 +51,7 @@ public class SealedFiles {
         if (asked.isEmpty()) {
             return Set.of();
         }
-        // hashed where it lies: contents are large
+        // hashed in the database, because the content is large
         Map<String, String> found = jdbc
                 .sql("SELECT id, encode(sha256(content), 'hex') FROM document WHERE initiative = ? AND id = ANY (?)")
                 .params(initiative, asked.toArray(UUID[]::new))
@@ -69,7 +72,7 @@ public class SealedFiles {
         return sealed(document.initiative(), Set.of(id)).getOrDefault(id, "");
     }
 
-    /** Whoever comes upon a changed file finds it for everybody: pages and alarms need not wait for the next comparison. */
+    /** Triggers the record check for a changed file, so that pages and alarms show it without waiting for the next comparison. */
     public void tellChanged(DocumentView document) {
         AfterRequest.then(() -> records.named(
                 Set.of(), Set.of(PageFiles.KIND), Set.of(document.id().toString())));
