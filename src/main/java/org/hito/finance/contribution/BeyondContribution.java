@@ -5,7 +5,10 @@ import java.util.Map;
 import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
-/** More was to be spent than is here, or to come in kind than was promised; what is left is told. */
+/**
+ * Thrown if an expense exceeds what was received of a contribution, or a receipt in kind exceeds the pledge. Reports the
+ * remaining amount.
+ */
 public class BeyondContribution extends ProblemException {
 
     private static final String PROMISED = "beyond-promised";
@@ -29,7 +32,7 @@ public class BeyondContribution extends ProblemException {
         return new BeyondContribution(PROMISED, of.outstanding(), of.currency());
     }
 
-    /** What came in beyond a promise was mistyped; money that is not here was to leave. */
+    /** Overspending counts as a denied action. A receipt above the pledge is treated as a typing error. */
     @Override
     public boolean refuses() {
         return !type.equals(PROMISED);

@@ -20,7 +20,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class ContributionList implements SubjectLoader<Contribution> {
 
-    /** What is asked for; nulls leave a side open. Withdrawn ones are told only where they are asked for. */
+    /** Null components do not filter. Withdrawn contributions are listed only if that status is requested. */
     public record Filter(
             @Nullable UUID initiative,
             @Nullable UUID project,
@@ -42,7 +42,7 @@ public class ContributionList implements SubjectLoader<Contribution> {
         this.past = past;
     }
 
-    /** The contribution, if the acting person is in the team of its initiative, or an auditor. */
+    /** Returns the contribution if the current user is in its initiative's team or is an auditor. */
     public Contribution seen(UUID id) {
         return past.there("contribution", id, () -> known(id));
     }
@@ -55,7 +55,7 @@ public class ContributionList implements SubjectLoader<Contribution> {
         return contribution;
     }
 
-    /** Those of an initiative and its projects that were not withdrawn, by contributor. */
+    /** Returns the contributions to an initiative and its projects, except withdrawn ones, sorted by contributor. */
     public List<Contribution> of(Initiative initiative) {
         return access.readsConfidential(initiative) ? table.of(initiative.id()) : List.of();
     }

@@ -27,7 +27,7 @@ import org.hito.finance.ledger.Movement;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Declares contributions: what was promised, received and spent. */
+/** Declares the record types of contributions: pledges, receipts and expenses. */
 @Component
 class ContributionRecords implements RecordDeclaration {
 
@@ -244,7 +244,7 @@ class ContributionRecords implements RecordDeclaration {
                                         SELECT id AS contribution, initiative, withdrawn_at AS "withdrawnAt" FROM contribution WHERE withdrawn_at IS NOT NULL
                                         """))
                         .since(ContributionTrail.WITHDRAWN_AT),
-                // also what a form says of having received it, without an entry of its own
+                // includes receipts declared in the pledge's own form, which have no audit entry
                 new Comparison(
                                 ID,
                                 Set.of(
@@ -337,7 +337,7 @@ class ContributionRecords implements RecordDeclaration {
                         .since("payee", "documents", RECORDED, "contractNumber", "invoiceNumber", "budgetLine"));
     }
 
-    /** What a form about the contribution itself says of having received it has no entry of its own. */
+    /** Excludes receipts declared in the pledge's own form, which have no audit entry. */
     private Rows movements(Movement.Kind kind) {
         return of(
                 """

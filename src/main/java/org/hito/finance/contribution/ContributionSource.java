@@ -13,7 +13,7 @@ public enum ContributionSource {
     COOPERATION,
     CHAMBER;
 
-    /** What the kind of an organisation lets expect, where a form asks for no source. */
+    /** Derives the source from the organisation's kind, for forms that have no source field. */
     public static ContributionSource of(@Nullable ActorKind kind) {
         if (kind == null) {
             return PRIVATE;

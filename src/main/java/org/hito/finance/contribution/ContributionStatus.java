@@ -1,6 +1,6 @@
 package org.hito.finance.contribution;
 
-/** How far a contribution has come; it is received or spent once all that was promised is. */
+/** The status of a contribution. It is RECEIVED or SPENT only once the whole pledge is. */
 public enum ContributionStatus {
     PROMISED,
     /** Promised in a letter or an agreement. */

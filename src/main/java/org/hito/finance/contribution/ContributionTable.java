@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of contributions; how far each has come is read from its movements. */
+/** SQL access to contributions. Their status is derived from their movements. */
 @Component
 class ContributionTable {
 
@@ -42,7 +42,7 @@ class ContributionTable {
               FROM contribution_entered it) it
             """;
 
-    /** What is looked for; nulls leave a side open. */
+    /** Null components do not filter. */
     record Filter(
             @Nullable UUID initiative,
             @Nullable UUID project,
@@ -73,7 +73,7 @@ class ContributionTable {
 
     private record One(UUID id) {}
 
-    /** Lets movements of the same contribution come one after another. */
+    /** Locks the contribution, so that its movements are recorded one at a time. */
     Optional<Contribution> locked(UUID id) {
         jdbc.sql("SELECT id FROM contribution WHERE id = ? FOR UPDATE")
                 .param(id)
@@ -82,7 +82,7 @@ class ContributionTable {
         return find(id);
     }
 
-    /** Those of an initiative that still stand, its projects included, by contributor. */
+    /** Returns the active contributions to an initiative and its projects, sorted by contributor. */
     List<Contribution> of(UUID initiative) {
         return standing("initiative = ?", initiative);
     }
@@ -113,7 +113,7 @@ class ContributionTable {
         return standing("organisation = ?", organisation);
     }
 
-    /** Those that a form told and that still stand. */
+    /** Returns the active contributions that were entered in the given form. */
     List<Contribution> toldBy(UUID initiative, @Nullable UUID project, String form) {
         return standing(
                 "initiative = ? AND project IS NOT DISTINCT FROM ?::uuid AND told_by = ?", initiative, project, form);
@@ -127,7 +127,10 @@ class ContributionTable {
                 .list();
     }
 
-    /** Of initiatives that the current user works in or audits, the newest first, a page and one row more; withdrawn ones only where they are asked for. */
+    /**
+     * Returns a page plus one row, newest first, from the initiatives that the current user works in or audits. Includes
+     * withdrawn contributions only if requested.
+     */
     List<Contribution> page(Filter filter, @Nullable Instant before, @Nullable UUID beforeId, int rows) {
         String which = " WHERE (SELECT " + InitiativeAccess.SEEN + " FROM initiative_view i WHERE i.id = initiative)"
                 + (filter.initiative() == null ? "" : " AND initiative = :initiative")
@@ -139,7 +142,7 @@ class ContributionTable {
                         : " AND status = :status")
                 + (before == null ? "" : " AND (promised_at, id) < (:before, :beforeId)")
                 + " ORDER BY promised_at DESC, id DESC LIMIT :rows";
-        // how far each has come is reckoned of those that are shown, unless it is what they are chosen by
+        // compute the status only for the rows of the page, unless it is filtered on
         var query = access.bindAtWork(jdbc.sql(
                         filter.status() == null
                                 ? select() + " WHERE id IN (SELECT id FROM contribution it" + which

@@ -13,7 +13,7 @@ import org.hito.finance.ledger.Movement;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** What happens to contributions, in the history of their initiative. */
+/** Writes the audit entries about contributions to the history of their initiative. */
 @Component
 class ContributionTrail {
 
@@ -31,7 +31,7 @@ class ContributionTrail {
         this.trail = trail;
     }
 
-    /** @param received what the form that tells it says of having received it */
+    /** @param received the receipts declared in the pledge's own form */
     void promised(Contribution it, List<Movement> received) {
         trail.record(told("actor.contribution-recorded", it, received));
     }
@@ -41,7 +41,7 @@ class ContributionTrail {
                 .changed("promise", before.amount() + " " + due(before), after.amount() + " " + due(after)));
     }
 
-    /** No longer named by the form that told it. */
+    /** Logs that the form in which the pledge was entered no longer lists it. */
     void dropped(Contribution it, Instant at) {
         trail.record(entry("actor.contribution-dropped", it).with(WITHDRAWN_AT, at.toString()));
     }
@@ -115,7 +115,7 @@ class ContributionTrail {
                 .with("concept", movement.concept());
     }
 
-    /** What was not received or spent of it. */
+    /** Builds the entry for a rejected receipt or expense. */
     TrailEntry refused(Contribution it, Movement.Kind kind) {
         return entry(
                 kind == Movement.Kind.RECEIVED

@@ -8,7 +8,7 @@ import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.stereotype.Component;
 
-/** Says where a contribution stands, in the reader's language. */
+/** Describes a contribution's status in the user's language. */
 @Component("contributionWords")
 public class ContributionWords {
 
@@ -29,7 +29,7 @@ public class ContributionWords {
                 : text("ContributionStatus." + it.status());
     }
 
-    /** Of one that did not come whole before its project or its initiative ended. */
+    /** Describes a contribution that was not fully received before its project or initiative ended. */
     public String undelivered(UUID initiative, UUID contribution, @Nullable UUID project, BigDecimal received) {
         String after = settled.told(initiative, contribution);
         if (after != null) {

@@ -25,7 +25,7 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * The contributions to initiatives and their projects, for use cases of other modules. Who may see and record them is told by
+ * Reads and records the contributions to initiatives and their projects, for other modules. Callers check permissions with
  * {@link org.hito.initiative.TeamAccess}.
  */
 @Component
@@ -66,7 +66,7 @@ public class Contributions {
         return table.find(id).orElseThrow(() -> new NotFound("problem.contribution-not-found"));
     }
 
-    /** Those of an initiative that still stand, its projects included, by contributor. */
+    /** Returns the active contributions to an initiative and its projects, sorted by contributor. */
     public List<Contribution> of(UUID initiative) {
         return table.of(initiative);
     }
@@ -89,7 +89,7 @@ public class Contributions {
         return table.ofProject(project).stream().anyMatch(Contribution::ofFirm);
     }
 
-    /** What came in and what was spent of it, in its order. */
+    /** Returns the contribution's receipts and expenses in date order. */
     public List<Movement> movements(UUID contribution) {
         return movements.of(contribution);
     }
@@ -102,17 +102,17 @@ public class Contributions {
     }
 
     /**
-     * One more contribution.
+     * Records a new pledge.
      *
      * @param project null if it is for the initiative itself
-     * @param form that tells it
+     * @param form the form in which it was entered
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public Contribution promise(UUID initiative, @Nullable UUID project, String form, Promise promise) {
         return promise(initiative, project, form, promise, null);
     }
 
-    /** @param grounds for a pledge in a closed year */
+    /** @param grounds the reason for a pledge in a closed year */
     Contribution promise(
             UUID initiative, @Nullable UUID project, String form, Promise promise, @Nullable String grounds) {
         LocalDate day = Objects.requireNonNullElseGet(promise.pledgedOn(), calendar::today);
@@ -128,9 +128,9 @@ public class Contributions {
     }
 
     /**
-     * The contributions that a form names, as they stand now; the same data again change nothing. What the form no longer names
-     * is dropped, unless something has been received or spent of it otherwise. A row that somebody has since corrected or annulled
-     * outside the form does not undo that change.
+     * Synchronises the stored contributions with those that a form lists. Repeating the call changes nothing. Contributions
+     * that the form no longer lists are dropped, unless they have receipts or expenses from elsewhere. A row that somebody
+     * has since corrected or annulled outside the form does not undo that change.
      */
     @Transactional(propagation = Propagation.MANDATORY)
     public void stand(UUID initiative, @Nullable UUID project, String form, Collection<Promise> told) {
@@ -188,7 +188,7 @@ public class Contributions {
         return after;
     }
 
-    /** Only how far it has come may differ, and no other entry would tell of it. */
+    /** Handles a row that differs at most in whether it was received, which no other audit entry would record. */
     private Contribution received(Contribution before, String form, Promise promise) {
         if (!told(before, before, form, promise)) {
             return before;
@@ -198,7 +198,10 @@ public class Contributions {
         return after;
     }
 
-    /** What the form says of having received it, unless people have recorded more than the form knows. True if it had said otherwise. */
+    /**
+     * Applies the form's "received" status, unless users have recorded other movements. Returns true if that changed
+     * anything.
+     */
     private boolean told(Contribution before, Contribution now, String form, Promise promise) {
         boolean same = promise.received() == (before.received().signum() > 0)
                 && before.amount().compareTo(now.amount()) == 0;

@@ -13,15 +13,15 @@ import org.hito.workflow.task.Answers;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The projects that contributions can be for; told by whoever runs projects. What changes is locked first, the
- * project before the contribution, and then asked for leave.
+ * The projects to which contributions can be pledged; implemented by the project module. Callers lock first, the project
+ * before the contribution, and then check the permission.
  */
 public interface FundedProjects {
 
-    /** Names by id, of all projects of the initiative. */
+    /** Returns the names of all projects of the initiative, by id. */
     Map<UUID, String> of(UUID initiative);
 
-    /** Of those that have not ended. */
+    /** Returns the names of the projects that have not ended, by id. */
     Map<UUID, String> open(UUID initiative);
 
     /** References by id, of all projects of the initiative. */
@@ -32,28 +32,28 @@ public interface FundedProjects {
 
     boolean knows(UUID project);
 
-    /** Holds it until the transaction ends. */
+    /** Locks the project until the transaction ends. */
     void lock(UUID project);
 
-    /** Leave to promise something to it. */
+    /** The permission to pledge to the project. */
     Permission takes(UUID project);
 
-    /** Leave to receive and to spend what is given for it. */
+    /** The permission to record receipts and expenses for the project's contributions. */
     Permission moves(UUID project);
 
-    /** Leave to spend of a contribution in particular. */
+    /** The permission to spend from this contribution. */
     Permission spends(Contribution of);
 
-    /** Leave to take a contribution away, which the project may need. */
+    /** The permission to withdraw a contribution, which the project may depend on. */
     Permission spares(Contribution it);
 
-    /** Message key of why the money of the project is frozen, with what to do about it; empty while it moves. */
+    /** Returns the message key that explains why the project's money is frozen and what to do; empty if it is not frozen. */
     Optional<String> frozen(UUID project);
 
-    /** The day of its first money; empty before any was released. */
+    /** Returns the date of the first release of money; empty if there was none. */
     Optional<LocalDate> fundedSince(UUID project);
 
-    /** What the project lets be spent of a contribution now; empty where gates set no limit to it. */
+    /** Returns how much of the contribution may be spent now; empty if the gates set no limit. */
     Optional<BigDecimal> limit(Contribution of);
 
     /** Refuses an expense above what the gates have released and is not yet spent. */
@@ -68,6 +68,6 @@ public interface FundedProjects {
     /** An SQL condition that the user is in the working group of the project with the id in this column. */
     String inGroupCondition(SearchScope scope, String column);
 
-    /** Whether who is paid is one of the firms that the project is for (Q21). */
+    /** Whether the payee is one of the project's beneficiary firms (Q21). */
     boolean benefits(Contribution of, String payee);
 }

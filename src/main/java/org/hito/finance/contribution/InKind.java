@@ -1,6 +1,6 @@
 package org.hito.finance.contribution;
 
-/** What is given where it is not cash. */
+/** The kinds of non-cash contribution. */
 public enum InKind {
     STAFF,
     SPACE,

@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much of something in kind, and how its worth was found.
+ * The quantity of a contribution in kind and how it was valued.
  *
- * @param quantity null, like the unit, where a form asks for the worth only
+ * @param quantity null, like the unit, if the form has only a value field
  */
 public record Measure(@Nullable BigDecimal quantity, @Nullable String unit, Valuation valuation) {}

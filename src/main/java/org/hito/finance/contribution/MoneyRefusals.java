@@ -17,8 +17,8 @@ import org.springframework.transaction.support.TransactionTemplate;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Tells in the history of what the money is for that a movement was refused, how much it was and why: whoever asks where money
- * went finds there also where it did not go. Written once the refused transaction has ended.
+ * Logs a rejected receipt or expense, with its amount and the reason, in the history of what the money is for, so that
+ * auditors also see attempted payments. The entry is written after the rejected transaction has ended.
  */
 @Component
 public class MoneyRefusals {
@@ -35,10 +35,10 @@ public class MoneyRefusals {
     }
 
     /**
-     * Does it in a transaction.
+     * Runs the movement in a transaction.
      *
-     * @param sent the form, with its amount, to whom and for what
-     * @param refused the entry that tells of it, without these and the reason
+     * @param sent the submitted form, with the amount, payee and purpose
+     * @param refused builds the audit entry, to which these values and the reason are added
      */
     public <T> T telling(Supplier<T> movement, JsonNode sent, Supplier<TrailEntry> refused) {
         JsonNode amount = sent.path("amount");
@@ -46,7 +46,7 @@ public class MoneyRefusals {
             return Objects.requireNonNull(transaction.execute(status -> movement.get()));
         } catch (ProblemException refusal) {
             Optional<String> why = why(refusal).filter(it -> amount.isNumber());
-            // pages have a transaction of their own around it, which takes back whatever is written in it
+            // pages wrap this in their own transaction, whose rollback would discard the entry
             why.ifPresent(
                     it -> AfterRequest.then(() -> transaction.executeWithoutResult(status -> trail.record(refused.get()
                             .with("amount", amount.decimalValue())
@@ -58,13 +58,16 @@ public class MoneyRefusals {
         }
     }
 
-    /** Whatever else was wrong with the form, an entry takes no more than the form does. */
+    /** Returns null for empty text or text longer than the form allows, because the rejected form may be invalid. */
     private static @Nullable String words(JsonNode typed) {
         String words = typed.isString() ? typed.stringValue().strip() : "";
         return words.isEmpty() || words.length() > LONGEST ? null : words;
     }
 
-    /** A rule of the money or where it stands; whoever mistyped or was never allowed to was refused no money. */
+    /**
+     * Returns the code of a rejection due to a money rule or the current state. Typing errors and missing permissions are
+     * not logged here.
+     */
     private static Optional<String> why(ProblemException refusal) {
         if (refusal instanceof FormInvalid invalid) {
             return invalid.fieldErrors().stream()

@@ -8,7 +8,7 @@ import org.hito.platform.web.Amounts;
 import org.hito.platform.web.Moments;
 import org.springframework.stereotype.Component;
 
-/** Raises the doubts about a receipt or a direct expense that is about to be stored. */
+/** Raises plausibility warnings about a receipt or a direct expense that is about to be stored. */
 @Component
 class MovementDoubts {
 

@@ -5,7 +5,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What recording a receipt or an expense asks for. */
+/** The form data for recording a receipt or an expense. */
 public record MovementForm(
         LocalDate day,
         BigDecimal amount,

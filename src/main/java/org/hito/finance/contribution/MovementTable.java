@@ -10,7 +10,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of what came in and what was spent. What a form told and tells otherwise later stays, and counts no more. */
+/** SQL access to receipts and expenses. A receipt that a form declared and later retracted stays stored but no longer counts. */
 @Component
 class MovementTable {
 
@@ -24,7 +24,7 @@ class MovementTable {
         this.jdbc = jdbc;
     }
 
-    /** Those that count, in their order. */
+    /** Returns the movements that count, in date order. */
     List<Movement> of(UUID contribution) {
         return jdbc.sql(
                         "SELECT * FROM contribution_movement it WHERE contribution = ? AND NOT undone AND %s ORDER BY day, recorded_at, id"
@@ -74,7 +74,7 @@ class MovementTable {
                 .update();
     }
 
-    /** How much came in otherwise than by this form, or was spent, as a number of movements. */
+    /** Counts the receipts and expenses that were not entered in the given form. */
     int besides(UUID contribution, String form) {
         return jdbc.sql(
                         "SELECT count(*) FROM contribution_movement it WHERE contribution = ? AND NOT undone AND told_by <> ? AND "

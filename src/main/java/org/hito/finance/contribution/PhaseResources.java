@@ -20,8 +20,8 @@ import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
 /**
- * What the forms of the phases tell of resources. Money that an actor commits to in phase I is a promise until phase III records
- * what that actor contributes, so that nothing counts twice.
+ * Records the resources entered in the phase forms as contributions. Money that a participant commits in phase I is a pledge
+ * until phase III records that participant's contribution, so that nothing counts twice.
  */
 @Component
 public class PhaseResources {
@@ -50,7 +50,7 @@ public class PhaseResources {
     }
 
     /**
-     * A resource as phase III records it; what the components mean is told by {@link Promise}.
+     * A resource as entered in phase III. {@link Promise} describes the components.
      *
      * @param inKind null for cash
      */
@@ -84,7 +84,7 @@ public class PhaseResources {
         }
     }
 
-    /** Commitments of phase I, which replace those told before. */
+    /** Records the commitments of phase I, replacing the earlier ones. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void committed(UUID initiative, Collection<Commitment> commitments) {
         committed(initiative, commitments, null);
@@ -112,14 +112,14 @@ public class PhaseResources {
                         .toList());
     }
 
-    /** Resources and needs of phase III, which replace those told before. */
+    /** Records the resources and needs of phase III, replacing the earlier ones. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void secured(UUID initiative, BigDecimal yearlyBudget, BigDecimal years, Collection<Told> told) {
         plans.tell(initiative, new ResourcePlan(yearlyBudget, PESOS, years));
         secured(initiative, told);
     }
 
-    /** The same where nobody says what is needed. */
+    /** Records the resources of phase III without a resource plan. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void secured(UUID initiative, Collection<Told> told) {
         Map<String, ActorRegister.Part> actors =

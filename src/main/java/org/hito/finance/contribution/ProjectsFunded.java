@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.stereotype.Component;
 
-/** The projects that contributions are for, as far as anybody runs projects; what is for the initiative itself has none. */
+/**
+ * A null-safe wrapper around the {@link FundedProjects} beans, if there are any. A contribution to the initiative itself has
+ * no project.
+ */
 @Component
 public class ProjectsFunded {
 
@@ -25,14 +28,14 @@ public class ProjectsFunded {
         this.firms = firms;
     }
 
-    /** What all projects of an initiative are called. */
+    /** Returns the names of all projects of an initiative. */
     public Map<UUID, String> of(UUID initiative) {
         Map<UUID, String> names = new HashMap<>();
         projects.forEach(it -> names.putAll(it.of(initiative)));
         return names;
     }
 
-    /** What those are called that something can still be promised to. */
+    /** Returns the names of the projects that still accept pledges. */
     public Map<UUID, String> open(UUID initiative) {
         Map<UUID, String> names = new HashMap<>();
         projects.forEach(it -> names.putAll(it.open(initiative)));
@@ -59,17 +62,17 @@ public class ProjectsFunded {
         return who(contribution.project()).map(it -> it.spares(contribution)).orElseGet(Permission::granted);
     }
 
-    /** Message key of why nothing of a contribution moves, with what to do about it. */
+    /** Returns the message key that explains why the contribution's money is frozen and what to do. */
     public Optional<String> frozen(Contribution of) {
         return who(of.project()).flatMap(it -> it.frozen(Objects.requireNonNull(of.project())));
     }
 
-    /** The day of the first money of the project of a contribution; empty without a project, and before any was released. */
+    /** Returns the date of the first release to the contribution's project; empty without a project or before any release. */
     Optional<LocalDate> fundedSince(Contribution of) {
         return who(of.project()).flatMap(it -> it.fundedSince(Objects.requireNonNull(of.project())));
     }
 
-    /** What the gates allow to be spent of a contribution now; empty where they set no limit. */
+    /** Returns how much of the contribution the gates allow to be spent now; empty if they set no limit. */
     Optional<BigDecimal> limit(Contribution of) {
         return who(of.project()).flatMap(it -> it.limit(of));
     }
@@ -79,7 +82,7 @@ public class ProjectsFunded {
         return projects.getObject();
     }
 
-    /** The initiative hands no money to firms (Q21), whatever the money is for. */
+    /** Whether the payee is a firm. An initiative never gives money to firms, whatever the purpose (Q21). */
     boolean isFirm(Contribution of, String payee) {
         return firms.of(of.initiative()).test(payee)
                 || who(of.project()).filter(it -> it.benefits(of, payee)).isPresent();

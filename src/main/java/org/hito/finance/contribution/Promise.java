@@ -16,16 +16,16 @@ import org.hito.organisation.register.Plain;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an organisation says it will give.
+ * The terms of an organisation's pledge.
  *
- * @param organisation its id in the register of the community
+ * @param organisation its id in the community's directory
  * @param inKind null for cash
  * @param measure null for cash
- * @param amount in the currency; the worth of what is given in kind
- * @param told PROMISED, SIGNED or, where a form tells it as received already, RECEIVED
- * @param due day by which it is expected
- * @param from day from which it may be used
- * @param until day until which it may be used
+ * @param amount in the currency; for a contribution in kind, its value
+ * @param told PROMISED, SIGNED, or RECEIVED if the form declares it as already received
+ * @param due the date by which it is expected
+ * @param from the first day on which it may be used
+ * @param until the last day on which it may be used
  * @param purpose what it is for, or what it consists of
  * @param evidence ids of documents of the initiative
  * @param pledgedOn null for the day on which it is recorded
@@ -98,7 +98,7 @@ public record Promise(
                 null);
     }
 
-    /** The same promise, made on that day. */
+    /** Returns a copy with the given pledge date. */
     Promise on(@Nullable LocalDate day) {
         return new Promise(
                 organisation,
@@ -116,7 +116,7 @@ public record Promise(
                 day);
     }
 
-    /** The same promise with the period in which its money may be used. */
+    /** Returns a copy with the period in which the money may be used. */
     Promise usable(@Nullable LocalDate first, @Nullable LocalDate last) {
         return new Promise(
                 organisation,
@@ -179,7 +179,7 @@ public record Promise(
         return List.copyOf(terms.keySet());
     }
 
-    /** The same giver gives the same for the same purpose; amount and days may differ. */
+    /** Whether the contributor, source, kind, currency and purpose match. The amount and dates may differ. */
     boolean corrects(Contribution it) {
         return organisation.equals(it.organisation())
                 && source == it.source()
@@ -188,7 +188,7 @@ public record Promise(
                 && purpose.equals(it.purpose());
     }
 
-    /** Nothing but how far it has come differs. */
+    /** Whether all terms match, ignoring whether it was received. */
     boolean tells(Contribution it) {
         return terms().equals(of(it).terms());
     }

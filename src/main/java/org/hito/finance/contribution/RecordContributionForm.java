@@ -8,7 +8,7 @@ import java.util.UUID;
 import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 
-/** What recording a contribution asks for. */
+/** The form data for recording a contribution. */
 public record RecordContributionForm(
         String initiative,
         String project,
@@ -28,7 +28,7 @@ public record RecordContributionForm(
         @Nullable LocalDate pledgedOn,
         @Nullable String grounds) {
 
-    /** In the place of a project: the contribution is for the initiative itself. */
+    /** The value of the project field for a contribution to the initiative itself. */
     public static final String NO_PROJECT = "INITIATIVE";
 
     @Nullable

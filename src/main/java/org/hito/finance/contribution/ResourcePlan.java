@@ -4,9 +4,9 @@ import java.math.BigDecimal;
 import org.hito.organisation.register.Plain;
 
 /**
- * What the director asked for in phase III.
+ * The budget that the director requested in phase III.
  *
- * @param years for which resources are asked
+ * @param years the number of years for which resources are requested
  */
 public record ResourcePlan(BigDecimal yearlyBudget, String currency, BigDecimal years) {
 
@@ -15,7 +15,7 @@ public record ResourcePlan(BigDecimal yearlyBudget, String currency, BigDecimal 
         years = Plain.number(years);
     }
 
-    /** What is needed for all years. */
+    /** Returns the total for all years. */
     public BigDecimal needed() {
         return Plain.number(yearlyBudget.multiply(years));
     }

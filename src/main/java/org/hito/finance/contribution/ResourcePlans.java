@@ -16,7 +16,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** What each initiative needs to run and last; the newest telling counts, the earlier ones stay in the dossier. */
+/** Stores the resources that each initiative needs to operate. The latest plan counts; earlier ones remain in the dossier. */
 @Component
 public class ResourcePlans {
 
@@ -49,7 +49,7 @@ public class ResourcePlans {
                 .collect(toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** The same again changes nothing. */
+    /** Saving the same plan again changes nothing. */
     void tell(UUID initiative, ResourcePlan plan) {
         Instant now = clock.instant();
         int told = jdbc.sql(

@@ -1,6 +1,6 @@
 package org.hito.finance.contribution;
 
-/** How the worth of something in kind was found. */
+/** The method by which a contribution in kind was valued. */
 public enum Valuation {
     MARKET_PRICE,
     COST,

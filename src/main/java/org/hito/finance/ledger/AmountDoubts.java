@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Raises the doubts that apply to all kinds of money. Call it before the new entry is stored. */
+/** Raises the plausibility warnings that apply to all kinds of money. Call it before the new entry is stored. */
 @Component
 public class AmountDoubts {
 

@@ -8,9 +8,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that came in or was spent.
+ * A receipt or an expense of a contribution.
  *
- * @param concept what came, or what it was spent on
+ * @param concept what was received, or what the money was spent on
  * @param payee who was paid, if anybody
  * @param evidence ids of documents of the initiative
  */
@@ -30,7 +30,7 @@ public record Movement(
         @Nullable UUID recordedBy,
         Instant recordedAt) {
 
-    /** Which way it goes. */
+    /** The direction of the movement. */
     public enum Kind {
         RECEIVED,
         SPENT

@@ -9,11 +9,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Money of a project that was spent.
+ * An expense of a project.
  *
- * @param payee null where nobody was paid
- * @param purpose null where it was spent of a contribution, whose form does not ask it
- * @param contribution that brought the money, or null
+ * @param payee null if nobody was paid
+ * @param purpose null for an expense from a contribution, whose form has no such field
+ * @param contribution the contribution that paid for it, or null
  * @param evidence ids of documents of its initiative
  */
 public record Spending(

@@ -13,7 +13,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
-/** What was spent of the money of projects. */
+/** Reads and stores the expenses of projects. */
 @Component
 public class Spendings {
 

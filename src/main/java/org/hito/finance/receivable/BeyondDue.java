@@ -5,7 +5,7 @@ import java.util.Map;
 import org.hito.platform.ProblemException;
 import org.springframework.http.HttpStatus;
 
-/** More was to be paid than a firm owes; what it owes is told. */
+/** Thrown if a payment exceeds what the firm owes. Reports the remaining amount. */
 public class BeyondDue extends ProblemException {
 
     private final transient BigDecimal left;
@@ -17,7 +17,7 @@ public class BeyondDue extends ProblemException {
         this.currency = of.currency();
     }
 
-    /** The amount was mistyped. */
+    /** Treated as a typing error, not as a denied action. */
     @Override
     public boolean refuses() {
         return false;

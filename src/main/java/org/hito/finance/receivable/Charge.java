@@ -6,12 +6,12 @@ import java.util.UUID;
 import org.hito.organisation.register.Plain;
 
 /**
- * What a firm owes for a service since the day on which it was given.
+ * The amount that a firm owes for a delivered service.
  *
- * @param id that of the delivery
- * @param day of the delivery
- * @param payBy last day to pay it
- * @param paid sum of what came
+ * @param id the delivery's id
+ * @param day the delivery date
+ * @param payBy the due date
+ * @param paid the sum of its payments
  */
 public record Charge(
         UUID id,
@@ -33,7 +33,7 @@ public record Charge(
         paid = Plain.number(paid);
     }
 
-    /** What has not been paid, expected or not. */
+    /** Returns the unpaid amount, even if it was written off. */
     public BigDecimal left() {
         return Plain.number(amount.subtract(paid));
     }

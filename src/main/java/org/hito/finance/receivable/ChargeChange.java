@@ -8,12 +8,12 @@ import org.hito.organisation.register.Plain;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was said about an amount due.
+ * A correction, write-off or payment promise on a charge.
  *
- * @param amountBefore what was due until then
- * @param payByBefore last day to pay it until then
- * @param promisedFor day on which the firm says it pays, or null
- * @param person who recorded it, null where the firm did
+ * @param amountBefore the amount before the change
+ * @param payByBefore the due date before the change
+ * @param promisedFor the date on which the firm promises to pay, or null
+ * @param person who recorded it; null if the firm did
  */
 public record ChargeChange(
         UUID id,
@@ -29,7 +29,7 @@ public record ChargeChange(
     public enum Kind {
         CORRECTED,
         WRITTEN_OFF,
-        /** The firm said when it pays. */
+        /** The firm promised a payment date. */
         PROMISED
     }
 

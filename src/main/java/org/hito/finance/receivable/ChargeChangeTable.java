@@ -7,7 +7,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of what was decided about amounts due. */
+/** SQL access to the changes to charges. */
 @Component
 class ChargeChangeTable {
 
@@ -19,7 +19,7 @@ class ChargeChangeTable {
         this.jdbc = jdbc;
     }
 
-    /** The last one first. */
+    /** Newest first. */
     List<ChargeChange> of(UUID delivery) {
         return jdbc.sql("SELECT * FROM service_charge_change WHERE delivery = ? ORDER BY number DESC")
                 .param(delivery)

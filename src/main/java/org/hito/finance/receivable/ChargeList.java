@@ -23,15 +23,15 @@ import org.springframework.stereotype.Component;
 @Component
 public class ChargeList implements SubjectLoader<Charge> {
 
-    /** All that is still to be paid. */
+    /** The statuses of charges that are still to be paid. */
     public static final Set<ChargeStatus> OPEN = Set.of(ChargeStatus.OVERDUE, ChargeStatus.DUE);
 
     static final String NOT_FOUND = "problem.charge-not-found";
 
     /**
-     * What is asked for; nulls leave a side open.
+     * Null components do not filter.
      *
-     * @param statuses none for all
+     * @param statuses empty for all
      */
     public record Filter(@Nullable UUID initiative, @Nullable UUID firm, Set<ChargeStatus> statuses) {}
 
@@ -69,32 +69,32 @@ public class ChargeList implements SubjectLoader<Charge> {
         return charge;
     }
 
-    /** For the firm that was asked about it, which has no account. */
+    /** Loads a charge without an access check, for the firm that was reminded of it and has no account. */
     public Charge asked(UUID id) {
         return table.find(id).orElseThrow(() -> new NotFound(NOT_FOUND));
     }
 
-    /** For which service each is charged, for whoever has a task about it. */
+    /** Returns the service name of each charge, for users who have a task about it. */
     public Map<UUID, String> services(Collection<UUID> ids) {
         return table.services(ids);
     }
 
-    /** In their order; for whoever sees the charge. */
+    /** Returns the payments in date order. The caller has checked access to the charge. */
     public List<Payment> payments(Charge charge) {
         return payments.of(charge.id());
     }
 
-    /** For whoever sees the charge. */
+    /** The caller has checked access to the charge. */
     public List<AnnulledPayment> annulledPayments(Charge charge) {
         return payments.annulled(charge.id());
     }
 
-    /** What was decided about it, the last first; for whoever sees the charge. */
+    /** Returns the changes, newest first. The caller has checked access to the charge. */
     public List<ChargeChange> changes(Charge charge) {
         return changes.of(charge.id());
     }
 
-    /** What is to be paid first comes first, so that what is overdue longest leads. */
+    /** Sorted by due date, so the longest overdue come first. */
     public PageOf<Charge> page(Filter filter, @Nullable String after, int limit) {
         return source(filter).page(after, limit);
     }
@@ -104,14 +104,14 @@ public class ChargeList implements SubjectLoader<Charge> {
         return table.source(seen(filter));
     }
 
-    /** All that is open in an initiative, for what happens to it whoever may see it. */
+    /** Returns all open charges of an initiative, without an access check. */
     List<Charge> open(UUID initiative) {
         return table.source(new ChargeTable.Filter(initiative, false, null, OPEN))
                 .page(null, PageLimit.MAX)
                 .items();
     }
 
-    /** What they come to, by currency. */
+    /** Returns the totals by currency. */
     public List<Earned> sums(Filter filter) {
         return table.sums(seen(filter));
     }

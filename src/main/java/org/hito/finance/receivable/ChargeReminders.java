@@ -5,19 +5,22 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 
-/** Which reminders of an amount due a firm has had. Implemented where firms are asked. */
+/**
+ * Lists the payment reminders that a firm has received for a charge. Implemented by the package that sends questions to
+ * firms.
+ */
 public interface ChargeReminders {
 
     enum Means {
         MAIL,
-        /** Somebody of the team has a task to call. */
+        /** A team member has a task to call the firm. */
         CALL
     }
 
-    /** @param waiting whether nobody has said yet when the firm pays */
+    /** @param waiting whether no payment date has been promised yet */
     @Schema(name = "ChargeReminder")
     record Reminder(Instant at, Means by, boolean waiting) {}
 
-    /** The last first. */
+    /** Newest first. */
     List<Reminder> of(UUID charge);
 }

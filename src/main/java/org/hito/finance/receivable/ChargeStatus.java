@@ -1,10 +1,10 @@
 package org.hito.finance.receivable;
 
-/** Where an amount that a firm owes stands today. */
+/** The current status of a charge. */
 public enum ChargeStatus {
     OVERDUE,
     DUE,
     PAID,
-    /** Nobody expects the rest any more. */
+    /** The unpaid rest is no longer expected. */
     WRITTEN_OFF
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Deliveries that are to be paid, with what was paid of them, as they stand today. */
+/** SQL queries for charges: the deliveries that have a price, with the amount paid and the current status. */
 @Component
 class ChargeTable {
 
@@ -38,8 +38,8 @@ class ChargeTable {
                     .formatted(STATUS);
 
     /**
-     * The same columns without the names of the firm and the initiative. How many are in which status the database can only guess;
-     * {@code OFFSET} has all of them joined at once before it is asked.
+     * The same columns without the names of the firm and the initiative. PostgreSQL cannot estimate the rows per status, so
+     * {@code OFFSET} forces it to join all rows before filtering.
      */
     private static final String BRIEF =
             """
@@ -49,17 +49,17 @@ class ChargeTable {
                WHERE true%s OFFSET 0) c) charge
             """;
 
-    /** Asked once of each initiative, and not of each charge. */
+    /** Checks access once per initiative, not per charge. */
     private static final String SEEN =
             "%s AND d.initiative IN (%s OFFSET 0)".formatted(InitiativeAccess.SEES_ANY, InitiativeAccess.ALL_SEEN);
 
     /**
-     * What is looked for.
+     * The search criteria.
      *
      * @param initiative null for all
-     * @param seen only in those whose charges the acting person may read
+     * @param seen whether to include only initiatives whose charges the current user may read
      * @param firm null for all
-     * @param statuses none for all
+     * @param statuses empty for all
      */
     record Filter(@Nullable UUID initiative, boolean seen, @Nullable UUID firm, Set<ChargeStatus> statuses) {}
 
@@ -94,7 +94,7 @@ class ChargeTable {
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
-    /** All that a firm owes or paid, what is to be paid first before the rest. */
+    /** Returns all charges of a firm by due date, the paid ones last. */
     List<Charge> ofFirm(UUID organisation) {
         return asked("SELECT * FROM " + CHARGES + " WHERE organisation = :firm ORDER BY status = 'PAID', pay_by, id")
                 .param("firm", organisation)
@@ -102,7 +102,7 @@ class ChargeTable {
                 .list();
     }
 
-    /** Lets payments of the same amount come one after another. */
+    /** Locks the charge, so that its payments are recorded one at a time. */
     Optional<Charge> locked(UUID delivery) {
         deliveries.lock(delivery);
         return find(delivery);
@@ -123,7 +123,7 @@ class ChargeTable {
                 .ascending(SortKey.date("pay_by"));
     }
 
-    /** What they come to, by currency. */
+    /** Returns the totals by currency. */
     List<Earned> sums(Filter filter) {
         return filtered(
                         "SELECT currency, sum(CASE status WHEN 'WRITTEN_OFF' THEN paid ELSE amount END) AS charged, sum(paid) AS paid,"

@@ -14,7 +14,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What firms still owe for services when the initiative ends: somebody collects it, or nobody asks for it any more. */
+/** Lists the charges still open when an initiative closes. Each is either handed over for collection or written off. */
 @Component
 class OwedAtEnd implements OpenAtEnd {
 
@@ -52,7 +52,7 @@ class OwedAtEnd implements OpenAtEnd {
                 .toList();
     }
 
-    /** What nobody is to collect is written off; the rest stays due to whoever collects it now. */
+    /** Writes off the charges that nobody will collect. The rest remain due to their new collector. */
     @EventListener
     @Transactional(propagation = Propagation.MANDATORY)
     public void on(InitiativeEndedInOrder event) {

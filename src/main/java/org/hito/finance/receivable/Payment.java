@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * What a firm paid of an amount due.
+ * A firm's payment of a charge.
  *
- * @param evidence ids of documents of the initiative: the receipt
+ * @param evidence the ids of the initiative's documents that are its receipt
  */
 public record Payment(
         UUID id,

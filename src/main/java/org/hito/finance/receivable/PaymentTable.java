@@ -8,7 +8,7 @@ import org.hito.platform.Rows;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.stereotype.Component;
 
-/** Rows of what firms paid. */
+/** SQL access to the payments of firms. */
 @Component
 class PaymentTable {
 

@@ -10,7 +10,7 @@ import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** When a firm says it pays stands with the amount due, and changes neither it nor its last day. */
+/** Records the date on which a firm promises to pay a charge. Changes neither the amount nor the due date. */
 @Component
 public class PromisePayment {
 

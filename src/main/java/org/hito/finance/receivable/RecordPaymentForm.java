@@ -5,5 +5,5 @@ import java.time.LocalDate;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What recording a payment of a firm asks for. */
+/** The form data for recording a firm's payment. */
 public record RecordPaymentForm(LocalDate day, BigDecimal amount, List<String> evidence, @Nullable String grounds) {}

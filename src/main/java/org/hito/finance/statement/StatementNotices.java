@@ -20,7 +20,10 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
-/** Keeps one notice in a team's inbox for each funder whose issued statements have differences that it has not been sent. */
+/**
+ * Maintains one notification in a team's task list for each funder whose issued statements have differences that it has not
+ * been sent.
+ */
 @Component
 public class StatementNotices {
 
@@ -55,7 +58,7 @@ public class StatementNotices {
         changes.firstDays.merge(change.initiative(), change.from(), (a, b) -> a.isBefore(b) ? a : b);
     }
 
-    /** Adds and withdraws the initiative's notices. One whose differences are the same stays as it is, dismissed or not. */
+    /** Adds and withdraws the initiative's notifications. One whose differences are the same stays as it is, dismissed or not. */
     @Transactional(propagation = Propagation.MANDATORY)
     public void refresh(UUID initiative) {
         statements.lock();

@@ -7,10 +7,10 @@ import org.hito.finance.contribution.Contribution;
 import org.hito.finance.contribution.ResourcePlan;
 
 /**
- * How far what was promised and received for an initiative itself covers what it needs. Other currencies and what is given for
- * projects do not count: nobody converts money here, and projects have a budget of their own.
+ * How far the pledges and receipts for an initiative itself cover its need. Other currencies do not count, because Hito
+ * never converts money. Nor do contributions to projects, which have their own budgets.
  *
- * @param missing what nobody has promised yet
+ * @param missing the amount not yet pledged
  */
 public record Coverage(
         BigDecimal needed,
@@ -41,7 +41,7 @@ public record Coverage(
                 percent(sum.received(), plan.needed()));
     }
 
-    /** Rounded down, so that nothing is covered that is not; nothing needed is covered. */
+    /** Rounds down, so that coverage is never overstated. A need of zero is fully covered. */
     private static int percent(BigDecimal part, BigDecimal whole) {
         return whole.signum() == 0
                 ? HUNDRED.intValue()

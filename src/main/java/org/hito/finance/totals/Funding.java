@@ -11,14 +11,14 @@ import org.hito.finance.contribution.ResourcePlan;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an initiative has to run and last.
+ * The funding of an initiative: its need, coverage and contributions.
  *
- * @param plan null until phase III has told what is needed
- * @param coverage null where nothing is known to be needed
- * @param sources by currency and source, those that give something
+ * @param plan null until phase III has recorded the need
+ * @param coverage null if no need is known
+ * @param sources the totals by currency and source, for sources that contribute
  * @param operatingSources the same without project funds
  * @param contributions those that were not withdrawn, including those to projects
- * @param late of these, the longest overdue first
+ * @param late the overdue ones, longest overdue first
  */
 public record Funding(
         @Nullable ResourcePlan plan,

@@ -16,13 +16,13 @@ import org.hito.initiative.Settled;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A contribution for programs.
+ * A contribution in the REST API.
  *
  * @param project null if it is for the initiative itself
  * @param inKind null for cash, as are quantity, unit and valuation
- * @param amount in the currency; the worth of what is given in kind
- * @param ended its project is closed or killed: what is not here will not come
- * @param late expected by a day that is over, and not here
+ * @param amount in the currency; for a contribution in kind, its value
+ * @param ended its project is closed or killed, so nothing more will be received
+ * @param late past its due date and not received
  * @param spent its direct expenses
  * @param spentByProjects its share of its project's other expenses
  * @param balance received - spent - spentByProjects
@@ -30,10 +30,10 @@ import org.jspecify.annotations.Nullable;
  * @param firstDue the due date before it was first rescheduled, or null
  * @param annulled entered by mistake. Its status is WITHDRAWN, as is that of a pledge that was written off entirely
  * @param changes its corrections, reschedulings and write-offs, newest first; not in lists
- * @param settled what became of what was still to come when the initiative ended, or null
- * @param leftOver where the money went that was not spent by then, or null
- * @param movements what came in and what was spent; told of one contribution only, not in lists
- * @param may what the reader may do about it now: receive, spend, withdraw, reschedule, write-off; told of one contribution only, not in lists
+ * @param settled how the outstanding part was settled when the initiative ended, or null
+ * @param leftOver where the unspent money went at that time, or null
+ * @param movements its receipts and expenses; not in lists
+ * @param may the actions now open to the user: receive, spend, withdraw, reschedule, write-off; not in lists
  */
 public record ContributionJson(
         UUID id,
@@ -77,7 +77,7 @@ public record ContributionJson(
 
     /**
      * @param kind RECEIVED or SPENT
-     * @param recordedBy username, null where a form of a phase told it
+     * @param recordedBy the username; null if it came from a phase form
      */
     public record MovementJson(
             UUID id,
@@ -168,7 +168,7 @@ public record ContributionJson(
                 may);
     }
 
-    /** Not all of it came before its project or its initiative ended. */
+    /** Whether it was not fully received before its project or initiative ended. */
     public boolean undelivered() {
         return ended && (status == ContributionStatus.PROMISED || status == ContributionStatus.SIGNED);
     }

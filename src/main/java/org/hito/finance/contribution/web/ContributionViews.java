@@ -28,7 +28,7 @@ import org.hito.platform.Ids;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
-/** Contributions as pages and programs are told of them, names included. */
+/** Builds the views of contributions, with names resolved, for pages and the REST API. */
 @Component
 public class ContributionViews implements ApiView<Contribution, ContributionJson> {
 
@@ -72,7 +72,7 @@ public class ContributionViews implements ApiView<Contribution, ContributionJson
         return Ids.of(id, NOT_FOUND);
     }
 
-    /** The contribution, if the acting person sees it. */
+    /** Returns the contribution if the current user may read it. */
     Contribution seen(String id) {
         return list.seen(id(id));
     }

@@ -16,7 +16,7 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What firms owe for services, by API; a payment is the form {@code record-payment}. */
+/** The REST endpoints for reading what firms owe for services. A payment is recorded with the form {@code record-payment}. */
 @RestController
 @RequestMapping("/api/charges")
 class ChargeApi {

@@ -13,17 +13,17 @@ import org.hito.finance.receivable.ChargeStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a firm owes for a service, for programs.
+ * A charge for a service in the REST API.
  *
- * @param id that of the delivery
- * @param since day of the delivery
- * @param payBy last day to pay it
- * @param left what is still to be paid
- * @param payments told of one charge only, not in lists
- * @param changes what was said about it, the last first; told of one charge only, not in lists
- * @param reminders that the firm has had, the last first; told of one charge only, not in lists
- * @param may what the reader may do about it now: {@code pay} records a payment, {@code correct} another amount or day,
- *     {@code write-off} that the rest is not expected any more; told of one charge only, not in lists
+ * @param id the delivery's id
+ * @param since the delivery date
+ * @param payBy the due date
+ * @param left the unpaid amount
+ * @param payments not in lists
+ * @param changes its corrections, write-offs and payment promises, newest first; not in lists
+ * @param reminders those sent to the firm, newest first; not in lists
+ * @param may the actions now open to the user: {@code pay} records a payment, {@code correct} changes the amount or due
+ *     date, {@code write-off} gives up the rest; not in lists
  */
 record ChargeJson(
         UUID id,
@@ -46,10 +46,10 @@ record ChargeJson(
     record Named(UUID id, String name) {}
 
     /**
-     * @param amountBefore what was due until then
-     * @param payByBefore last day to pay it until then
-     * @param promisedFor day on which the firm says it pays, or null
-     * @param by username, null where the firm said it by its link
+     * @param amountBefore the amount before the change
+     * @param payByBefore the due date before the change
+     * @param promisedFor the date on which the firm promises to pay, or null
+     * @param by the username; null if the firm answered through its link
      */
     @Schema(name = "ChargeChange")
     record ChangeJson(

@@ -20,7 +20,7 @@ import org.hito.identity.PersonView;
 import org.hito.platform.Ids;
 import org.springframework.stereotype.Component;
 
-/** What a firm owes as pages and programs are told of it, with payments and the names of who recorded them. */
+/** Builds the view of a charge for pages and the REST API, with its payments and who recorded them. */
 @Component
 class ChargeViews implements ApiView<Charge, ChargeJson> {
 
@@ -40,7 +40,7 @@ class ChargeViews implements ApiView<Charge, ChargeJson> {
         return Ids.of(id, "problem.charge-not-found");
     }
 
-    /** The charge, if the acting person sees it. */
+    /** Returns the charge if the current user may read it. */
     Charge seen(String id) {
         return charges.get(id(id));
     }

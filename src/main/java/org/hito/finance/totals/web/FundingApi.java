@@ -25,7 +25,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
-/** What an initiative has to run and last, by API. */
+/** The REST endpoints for an initiative's funding. */
 @RestController
 class FundingApi {
 
@@ -49,10 +49,10 @@ class FundingApi {
     }
 
     /**
-     * @param plan what phase III asked for, or null
-     * @param coverage in the currency of the plan, contributions to projects left out; null without a plan
+     * @param plan the resource plan of phase III, or null
+     * @param coverage in the plan's currency, without contributions to projects; null without a plan
      * @param sources promised, received and spent by currency and source, projects included
-     * @param services what firms were to pay for services and paid, by currency; no part of the sums beside it
+     * @param services the amounts charged and paid for services, by currency; not part of the other totals
      * @param overdue by currency, the outstanding part of the operating pledges whose due date has passed
      */
     record FundingJson(
